@@ -154,9 +154,9 @@ test("Compare shows the previous and the present settings as two runs, and then 
 test("a finding neither draws nor scores the links that its script cuts", async (t) => {
   const { page } = await open(t, { hash: "playground?kafka=4.4&acks=1" });
   await click(page, "find-worst");
-  await page.getByTestId("score-outage").waitFor({ state: "detached" });
-  await reader.toEnd(page);
-  await shows(page, "score-lost", "1");
+  await click(page, "to-result");
+  await shows(page, "result", "1 acknowledged record is lost");
+  assert.doesNotMatch(await text(page, "result"), /Writes/);
   await shows(page, "diagram", "2 in sync");
   assert.match(await page.getByTestId("script").textContent(), /^cut /m);
   // The script idles for 41 s, and has its cuts just before the end.

@@ -107,3 +107,14 @@ test("on a phone, the operations leave the picture in view", async (t) => {
   await page.getByTestId("operations-close").tap();
   await page.getByTestId("operations").waitFor({ state: "detached" });
 });
+
+test("on a phone, a library scenario opens on its caption and leads to what would have prevented its loss", async (t) => {
+  const { page } = await open(t, { touch: true, hash: "acks-all-alone" });
+  await reader.assertInView(page, ["shown-title", "side-2", "now", "play"], "the first screen");
+  await page.locator(".moments button").last().tap();
+  await page.getByTestId("prevent").tap();
+  await shows(page, "result", /With min.insync.replicas=2: nothing is lost.*In other failures/);
+  await page.getByTestId("try-settings").tap();
+  await shows(page, "before-heading", "min.insync.replicas=1");
+  await page.getByTestId("side-2").and(page.locator("[aria-pressed=true]")).waitFor();
+});

@@ -192,16 +192,17 @@ test("Find the worst plays the explorer's answer", { timeout: 240_000 }, async (
   const { page } = await open(t);
   await click(page, "find-worst");
   await page.getByTestId("search-play").waitFor({ timeout: 90_000 });
-  const sentences = new Set();
   await page.getByTestId("now").filter({ hasText: /producer|broker/i }).waitFor();
-  while ((await text(page, "score-lost")) === "0") {
-    sentences.add(await text(page, "now"));
-    await page.waitForTimeout(100);
+  const sentences = [];
+  for (const moment of await page.locator(".moments button").all()) {
+    await moment.click();
+    await moment.and(page.locator("[aria-current]")).waitFor();
+    sentences.push(await page.locator(".say").innerText());
   }
+  assert.ok(sentences.length > 3, sentences.join("\n"));
   assert.equal(await text(page, "score-lost"), "1");
-  assert.deepEqual([...sentences].filter((sentence) => sentence.includes("The link") || sentence.includes("Nothing has happened")), []);
-  await reader.toEnd(page);
-  await shows(page, "now", /lost/);
+  assert.deepEqual(sentences.filter((sentence) => sentence.includes("The link") || sentence.includes("Nothing has happened")), []);
+  await shows(page, "result", /lost/);
   // The links that it cuts would count as an outage under other settings.
   const found = await page.getByTestId("script").textContent();
   await click(page, "acks-1");

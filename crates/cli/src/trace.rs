@@ -1,6 +1,6 @@
 //! A run told line by line: narration, and events where they are wanted.
 
-use highwater_answers::notices;
+use highwater_answers::{narration, notices};
 use highwater_engine::{Cluster, Event, Fact, Weight};
 use highwater_phrase::tell;
 use highwater_phrase::{Lang, caption};
@@ -12,16 +12,23 @@ pub(crate) fn tell(storyboard: &Storyboard, with_events: bool, lang: Lang) -> St
     let timeline = storyboard.now();
     let mut text = String::new();
     // Generated moments would repeat the events.
-    let has_moments = !with_events || timeline.captions().next().is_some();
-    let moments = if has_moments { storyboard.moments_before_result() } else { Vec::new() };
+    let moments: Vec<(usize, String)> = if with_events {
+        timeline
+            .captions()
+            .map(|caption| (caption.position, narration::caption(timeline, caption, lang)))
+            .collect()
+    } else {
+        let moments = storyboard.moments_before_result().into_iter();
+        moments.map(|moment| (moment.now.position, moment.now.sentence(timeline, lang))).collect()
+    };
     let mut moments = moments.iter().peekable();
     let mut notes = notices::deviations(timeline, lang).into_iter().peekable();
     for position in 0..=timeline.len() {
         if with_events {
             events_at(timeline, position, lang, &mut text);
         }
-        while let Some(moment) = moments.next_if(|moment| moment.now.position == position) {
-            let words = moment.now.sentence(timeline, lang).replace('\n', " ");
+        while let Some((_, sentence)) = moments.next_if(|(at, _)| *at == position) {
+            let words = sentence.replace('\n', " ");
             text.push_str(&line(timeline.time_at(position), &format!("> {words}"), lang));
         }
         while let Some((_, note)) = notes.next_if(|(at, _)| *at == position) {

@@ -4,10 +4,8 @@ mod picture;
 
 use std::rc::Rc;
 
-use highwater_answers::assessment::Measure;
 use highwater_answers::changed::Change;
 use highwater_phrase::{Lang, result as words};
-use highwater_scenario::availability::Service;
 use highwater_scenario::model::Scenario;
 use highwater_scenario::{Settings, Timeline};
 use highwater_storyboard::Storyboard;
@@ -44,8 +42,9 @@ impl ComparedTakes {
             matching_scenes(&before, &now),
             now.scenes().iter().map(|it| (it.position, it.said.clone())).collect(),
         ];
-        let (result_scene, positions) =
-            place_of_result(&result, [before.timeline(), now.timeline()], &scenes)?;
+        let positions = [result.before()?.position, result.now.position];
+        let result_scene =
+            scenes[1].partition_point(|(position, _)| *position <= result.now.position);
         for (scenes, position) in scenes.iter_mut().zip(positions) {
             scenes.insert(result_scene, (position, ShotText::Result(Rc::clone(&result))));
         }
@@ -95,50 +94,4 @@ fn matching_scenes(own: &Take, other: &Take) -> Scenes {
         (reached, same.map_or(ShotText::Step, |it| it.said.clone()))
     });
     scenes.collect()
-}
-
-/// The index of the result's scene, and its position in each run. A script often ends with a repaired cluster, so a
-/// difference in outages is shown at the last scene that has it.
-fn place_of_result(
-    result: &RunResult,
-    runs: [&Timeline; 2],
-    scenes: &[Scenes; 2],
-) -> Option<(usize, [usize; 2])> {
-    let sides = [result.before()?, &result.now];
-    let positions = |scene: usize| [0, 1].map(|run| scenes[run][scene].0);
-    let comparison = result.comparison()?;
-    let outages =
-        [Measure::WithoutWrites, Measure::WithoutReads, Measure::WithoutLeader, Measure::Rejected];
-    let clearest = outages.into_iter().find_map(|measure| comparison.difference(measure)).and_then(
-        |difference| {
-            let causes = |scene: &usize| {
-                [0, 1].map(|run| {
-                    let service = Service::of(
-                        runs[run].clusters_at(positions(*scene)[run]).active(),
-                        runs[run].acks(),
-                    );
-                    if difference.measure == Measure::WithoutReads {
-                        service.read_outage
-                    } else {
-                        service.write_outage
-                    }
-                })
-            };
-            // Each run can be down at some time, and the picture has to show the one that the result calls worse.
-            let differs = |scene: &usize| {
-                let causes = causes(scene);
-                causes[0] != causes[1] && causes[usize::from(difference.is_worse_now)].is_some()
-            };
-            (0..scenes[1].len()).filter(differs).max_by_key(|scene| causes(scene).contains(&None))
-        },
-    );
-    let is_about_outages =
-        result.start.is_none() && !sides.iter().any(|side| side.assessment.harms_records());
-    Some(match clearest.filter(|_| is_about_outages) {
-        Some(scene) => (scene + 1, positions(scene)),
-        None => (
-            scenes[1].partition_point(|(position, _)| *position <= result.now.position),
-            sides.map(|it| it.position),
-        ),
-    })
 }

@@ -21,6 +21,7 @@ use highwater_scene::draw::{Anchor, Shape, Style};
 use highwater_scene::sketch::lines;
 use highwater_scene::sketch::travel::Flight;
 use highwater_scene::svg;
+use highwater_storyboard::moments::reading_time;
 
 use crate::picture::to_svg;
 use crate::presentation::StyleSheet;
@@ -41,9 +42,6 @@ const SMALL_LINE: i32 = 17;
 /// How long something travels, and how long its arrival is to be seen, in ms.
 const TRAVEL_MS: u32 = 800;
 const ARRIVAL_MS: u32 = 400;
-/// How long a text can be read: to begin with, and for each letter.
-const READ_MS: u32 = 1_200;
-const LETTER_MS: u32 = 45;
 
 /// The colours of a picture file.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
@@ -184,7 +182,7 @@ impl FilmWriter<'_> {
         for scene in 0..self.scene_count(take) {
             let beats = self.figure.beat_count(scene);
             let reading_ms =
-                self.paragraphs(take, scene).concat().chars().count() as u32 * LETTER_MS + READ_MS;
+                reading_time(&self.paragraphs(take, scene).join(" "), self.lang) as u32;
             steps.extend((0..beats).map(|beat| {
                 let (caption, next, duration_ms) = if beat + 1 == beats {
                     (scene, (scene + 1, 0), reading_ms)

@@ -52,16 +52,11 @@ pub fn recommend(
     let mut candidates = Vec::new();
     for settings in settings_to_play(scenario, current) {
         let other = result(&settings)?;
-        if other.keeps_records() && (problem == Measure::Lost || halves_outage(&now, &other)) {
+        if helps(problem, &now, &other) {
             candidates.push((settings, Comparison::new(&now, &other)));
         }
     }
-    let is_better = |comparison: &Comparison| {
-        comparison.gains().iter().any(|gain| {
-            *gain == problem || now.harm(*gain).is_some() && now.harm(*gain) >= now.harm(problem)
-        })
-    };
-    let best = candidates.iter().filter(|(_, comparison)| is_better(comparison)).min_by_key(
+    let best = candidates.iter().filter(|(_, comparison)| is_gain(problem, comparison)).min_by_key(
         |(settings, comparison)| {
             (distance(scenario, current, settings), longest_wait(&comparison.now))
         },
@@ -93,8 +88,26 @@ pub fn recommend(
     })
 }
 
+/// Whether another run keeps its records, and avoids a problem or most of an outage.
+pub(crate) fn helps(problem: Measure, now: &Assessment, other: &Assessment) -> bool {
+    other.keeps_records()
+        && match problem {
+            Measure::WithoutWrites | Measure::WithoutReads => halves_outage(now, other),
+            _ => other.harm(problem).is_none(),
+        }
+}
+
+/// Whether the second run of a comparison gains in a problem of the first, or in a harm that is at least as bad.
+pub(crate) fn is_gain(problem: Measure, comparison: &Comparison) -> bool {
+    let harmed = &comparison.before;
+    comparison.gains().iter().any(|gain| {
+        *gain == problem
+            || harmed.harm(*gain).is_some() && harmed.harm(*gain) >= harmed.harm(problem)
+    })
+}
+
 /// The outage to shorten. Even one that is no harm is worth a try.
-fn main_outage(run: &Assessment) -> Option<Measure> {
+pub(crate) fn main_outage(run: &Assessment) -> Option<Measure> {
     if run.blocks_mainly_reads() {
         return Some(Measure::WithoutReads);
     }

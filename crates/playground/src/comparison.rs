@@ -188,8 +188,9 @@ impl<'a> FailureResults<'a> {
         // Of equally clear failures, `max_by_key` takes the last.
         let rows = self.rows.iter().rev().map(|row| (row.failure, Clarity::of(&row.comparison())));
         let (failure, clarity) = rows.max_by_key(|(_, clarity)| *clarity)?;
-        let is_clear_enough =
-            Clarity::of(shown) == Clarity::AvoidedLoss && shown.risks().is_empty();
+        let is_clear_enough = Clarity::of(shown) == Clarity::AvoidedLoss
+            && shown.risks().is_empty()
+            || shown.now.harms_records() && !shown.before.harms_records();
         (clarity > Clarity::of(shown) && !is_clear_enough).then_some(failure)
     }
 }

@@ -146,6 +146,12 @@ pub enum Intent {
     SliderReleased,
     /// To the moment that shows the result.
     ToResult,
+    /// To the moment with this index.
+    ToMoment(usize),
+    /// Ask which change of settings would have prevented the harm.
+    AskForPrevention,
+    /// Play these settings beside the present ones.
+    Try(highwater_scenario::Settings),
     /// Show the present run alone.
     CloseBefore,
     /// Show the run under these settings as "Before".

@@ -15,6 +15,8 @@ pub mod charts;
 pub mod comparison;
 mod compat;
 #[doc(hidden)]
+pub mod contrast;
+#[doc(hidden)]
 pub mod costs;
 #[doc(hidden)]
 pub mod glossary;
@@ -27,6 +29,8 @@ pub mod operations;
 #[doc(hidden)]
 pub mod pair;
 pub mod playback;
+#[doc(hidden)]
+pub mod prevention;
 #[doc(hidden)]
 pub mod runs;
 #[doc(hidden)]

@@ -71,6 +71,15 @@ impl Playback {
         (self.pause, self.still) = (0, None);
     }
 
+    /// Pauses for a moment's sentences to be read.
+    pub(crate) fn hold(&mut self, stop: &Stop) {
+        self.pause = stop.reading * 1_000;
+    }
+
+    pub(crate) fn is_pausing(self) -> bool {
+        self.pause > 0
+    }
+
     /// Plays on from a position for so many µs of page time, and returns the new position.
     #[doc(hidden)]
     pub fn play(
@@ -98,7 +107,7 @@ impl Playback {
             Pace::Milestones(_) | Pace::Moments(_) => {
                 self.move_on(run, position, pace, STILL_MICROS)
             }
-            Pace::Changes | Pace::Captions => {
+            Pace::Changes(_) => {
                 let end = pace.segment(run, position, *self).end;
                 self.micros = run.time_at(end) * 1_000;
                 end

@@ -92,18 +92,15 @@ impl Runs {
         &self.milestones
     }
 
-    /// The moments as playback needs them. A script without traffic has none, and plays at the pace of its captions.
+    /// The moments as playback needs them.
     #[must_use]
     pub fn stops(&self, lang: Lang) -> Vec<Stop> {
-        let Some((moments, mut from)) =
-            self.moments().zip(self.result().and_then(|result| result.start))
-        else {
-            return Vec::new();
-        };
+        let Some(moments) = self.moments() else { return Vec::new() };
+        let mut from = moments.start;
         let stop = |moment: &Moment| {
             let reading = reading_time(&self.sentences(moment, lang).join(" "), lang);
             Stop::new(&self.now, std::mem::replace(&mut from, moment.at), moment, reading)
         };
-        moments.list.iter().map(stop).collect()
+        moments.on_timeline().iter().map(stop).collect()
     }
 }

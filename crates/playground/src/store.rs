@@ -14,9 +14,11 @@ mod grid;
 mod intents;
 mod live;
 mod moments;
+mod offer;
 mod opening;
 mod pair;
 mod predicting;
+mod prevention;
 mod result;
 mod searching;
 mod settings;
@@ -55,10 +57,10 @@ pub use cells::Cells;
 pub use choices::{Choices, Source};
 pub use derived::Derived;
 pub use grid::Grid;
+pub use offer::Offer;
 pub use opening::WRITE;
 pub use opening::wanted;
 pub use predicting::{Guesses, Standing};
-pub use result::Offer;
 pub use settings::is_slider;
 pub use stage::Scenes;
 pub use startup::{Beginning, Detail, LoadingScreen, Options};
@@ -132,10 +134,14 @@ pub struct Store {
     pub term: Option<Term>,
     /// Whether the user has asked what to set.
     wants_advice: bool,
+    /// Whether the user has asked what would have prevented the harm.
+    wants_prevention: bool,
     /// The offset that the detailed view is scrolled to.
     pub pan: Option<u32>,
 
     position: usize,
+    /// Whether the result was asked for. It can have the same position as another moment.
+    is_at_result: bool,
     clock: Playback,
     is_playing: bool,
     /// An index into the speeds.
@@ -218,8 +224,10 @@ impl Store {
             shows_cause: false,
             term: None,
             wants_advice: false,
+            wants_prevention: false,
             pan: None,
             position: 0,
+            is_at_result: false,
             clock: Playback::default(),
             is_playing: false,
             speed: SPEED_NORMAL,

@@ -66,7 +66,8 @@ fn offer(store: &mut Store) -> String {
     match store.offer() {
         Offer::Step(step) => format!("{step:?}"),
         Offer::Failure(failure) => failure.name.to_owned(),
-        Offer::BreakIt | Offer::SyncedOffsets => String::new(),
+        Offer::Settings(_, name) => name,
+        Offer::BreakIt | Offer::SyncedOffsets | Offer::Prevention => String::new(),
     }
 }
 

@@ -52,6 +52,12 @@ pub(crate) fn is_intervention(event: &Event, run: &Timeline) -> bool {
     }
 }
 
+/// Whether a run has a fault or an operation after its set-up.
+#[must_use]
+pub fn has_fault(run: &Timeline) -> bool {
+    run.events().any(|event| (event.at > 0 || !run.is_live()) && is_intervention(event, run))
+}
+
 /// Whether a log is deleted with its disk, rather than by a reassignment.
 pub fn is_lost_disk(event: &Event, run: &Timeline) -> bool {
     let cause =

@@ -8,6 +8,7 @@ pub mod cause;
 pub mod faults;
 pub mod label;
 pub mod moments;
+pub mod remedies;
 pub mod result;
 pub mod runs;
 mod write;

@@ -1,7 +1,7 @@
-//! A failure as a few moments: where the setting decides something, the fault, what the cluster does, and the result.
+//! A run as a few moments: its author's captions, or else where a setting decides something, the fault and what the
+//! cluster does. The last moment is the result.
 
 mod choice;
-
 mod observer;
 pub mod script;
 mod statement;
@@ -24,6 +24,8 @@ pub use statement::{Marks, Statement};
 const WORD_MS: u64 = 260;
 /// The page time for reading a Korean character other than a space: 480 characters a minute.
 const CHARACTER_MS: u64 = 125;
+/// The least page time for looking at a moment's picture.
+pub const LOOK_MS: u64 = 2_000;
 
 /// The moments of a result. The last one shows the result itself.
 #[derive(Clone, Debug)]
@@ -32,6 +34,8 @@ pub struct Moments {
     /// The record that the moments follow.
     pub record: Option<Rc<str>>,
     pub list: Vec<Moment>,
+    /// The time at which a replay begins.
+    pub start: Millis,
 }
 
 /// A time at which playback holds.
@@ -77,7 +81,6 @@ pub enum MomentKind {
 
 impl Moments {
     /// The moments of one run or two. They begin with the first healthy write after the time `introduction`.
-    /// A script without traffic has its own captions, and gets only the result.
     #[must_use]
     pub fn new(
         before: Option<&Timeline>,
@@ -103,7 +106,10 @@ impl Moments {
         let observers = Vec::from_iter(runs.iter().copied().map(observer));
         let (before, now) = (before.map(|_| &observers[0]), &observers[runs.len() - 1]);
 
-        let mut list = introduction.and_then(|time| now.introduction(time)).unwrap_or_default();
+        let mut list = match result.start {
+            Some(_) => introduction.and_then(|time| now.introduction(time)).unwrap_or_default(),
+            None => script::of_events(before.map(|before| before.run), now.run, &result.cause),
+        };
         for (kind, period) in choice::periods(&observers, result) {
             let observe = |observer: &Observer<'_>| observer.at(kind, &period);
             if !(has_introduction && matches!(kind, MomentKind::Write | MomentKind::Healthy)) {
@@ -115,6 +121,9 @@ impl Moments {
                 });
             }
         }
+        let mut list = script::with_captions(list, before.map(|before| before.run), now.run);
+        let start =
+            result.start.filter(|start| list.first().is_none_or(|first| *start <= first.at));
         // The result names a record only if it is about that record's loss.
         let names_record =
             observers.iter().filter_map(|observer| observer.write.as_ref()).any(Write::is_lost);
@@ -126,7 +135,26 @@ impl Moments {
                 .map(|(observer, side)| observer.at_result(Which::Before, side, names_record)),
             now: now.at_result(Which::Now, &result.now, names_record),
         });
-        Moments { partition, record, list }
+        Moments { partition, record, list, start: start.unwrap_or(0) }
+    }
+
+    /// The moments before the result.
+    #[must_use]
+    pub fn before_result(&self) -> &[Moment] {
+        &self.list[..self.list.len() - 1]
+    }
+
+    /// The moments that playback passes, in the order of their positions. A result that shows an earlier picture again
+    /// is not among them.
+    #[must_use]
+    pub fn on_timeline(&self) -> &[Moment] {
+        if self.returns_to_result() { self.before_result() } else { &self.list }
+    }
+
+    /// Whether the result shows a picture that playback has reached already.
+    #[must_use]
+    pub fn returns_to_result(&self) -> bool {
+        matches!(&self.list[..], [.., last, result] if result.now.position <= last.now.position)
     }
 
     #[must_use]
@@ -137,15 +165,40 @@ impl Moments {
     /// The index of the moment at a position of the present run.
     #[must_use]
     pub fn index_at(&self, position: usize) -> Option<usize> {
-        self.list.iter().position(|moment| moment.now.position == position)
+        self.on_timeline().iter().position(|moment| moment.now.position == position)
     }
 
     /// The index of the moment at which playback holds, or to which it is on its way.
     #[must_use]
     pub fn index_ahead(&self, position: usize, micros: u64) -> Option<usize> {
-        self.list
+        self.on_timeline()
             .iter()
             .position(|moment| (position, micros) <= (moment.now.position, moment.at * 1_000))
+    }
+
+    /// The position of the run before, while the present run is at this position and time. On the way to a moment
+    /// that the runs reach at different times, the run before goes on from the previous moment.
+    pub(crate) fn position_before(
+        &self,
+        before: &Timeline,
+        position: usize,
+        time: Millis,
+    ) -> usize {
+        let list = self.on_timeline();
+        let passed =
+            list.partition_point(|moment| (moment.now.position, moment.at) <= (position, time));
+        let own = |moment: &Moment| Some((moment.at, moment.before.as_ref()?.position));
+        let Some((at, from)) = list[..passed].last().and_then(own) else {
+            return if position == 0 { 0 } else { before.position_at(time) };
+        };
+        if time == at {
+            return from;
+        }
+        if before.is_live() {
+            return before.position_at(time);
+        }
+        let to = list.get(passed).and_then(own).map_or(before.len(), |(_, to)| to);
+        before.position_at(before.time_at(from) + time.saturating_sub(at)).min(to).max(from)
     }
 }
 
@@ -158,6 +211,7 @@ impl Moment {
         }
     }
 
+    /// A step of a script has no title.
     #[must_use]
     pub fn title(&self, lang: Lang) -> String {
         match self.kind {
@@ -177,26 +231,32 @@ impl Moment {
             MomentKind::Operation => words::title_operation(lang),
             MomentKind::Election => words::title_election(lang),
             MomentKind::IsrShrink => words::title_isr(lang),
-            MomentKind::Step => words::title_step(lang),
+            MomentKind::Step => String::new(),
             MomentKind::Result => words::title_result(lang),
         }
     }
 
-    /// The sentences of the runs before and now. Where they agree, the second only says so.
+    /// The sentences of the runs before and now. Where they agree, the first is about both and the second is empty.
     #[must_use]
     pub fn sentences(&self, before: Option<&Timeline>, now: &Timeline, lang: Lang) -> [String; 2] {
         let before =
             self.before.as_ref().zip(before).map(|(moment, run)| moment.sentence(run, lang));
         let now = self.now.sentence(now, lang);
-        let agree = !now.is_empty() && before.as_ref() == Some(&now);
-        [before.unwrap_or_default(), if agree { words::same(lang) } else { now }]
+        if !now.is_empty() && before.as_ref() == Some(&now) {
+            return [words::both(lang, now), String::new()];
+        }
+        [before.unwrap_or_default(), now]
     }
 
     /// Whether the record travels just before this moment, which is then approached in slow motion.
     pub fn shows_messages(&self) -> bool {
         matches!(
             self.kind,
-            MomentKind::Append | MomentKind::Fetch | MomentKind::Commit | MomentKind::Write
+            MomentKind::Append
+                | MomentKind::Fetch
+                | MomentKind::Commit
+                | MomentKind::Write
+                | MomentKind::Step
         ) || self
             .before
             .iter()
@@ -223,10 +283,10 @@ impl RunMoment {
     }
 }
 
-/// The page time for reading a text, in ms.
+/// The page time for reading a text and looking at its picture, in ms.
 pub fn reading_time(text: &str, lang: Lang) -> u64 {
     let time = |word: &str| lang.pick(word.chars().count() as u64 * CHARACTER_MS, WORD_MS);
-    text.split_whitespace().map(time).sum()
+    text.split_whitespace().map(time).sum::<u64>().max(LOOK_MS)
 }
 
 /// The time of one network hop.

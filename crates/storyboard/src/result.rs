@@ -7,11 +7,14 @@ pub mod failover;
 mod headings;
 mod moment;
 mod record;
+mod script;
 mod writes;
 
 use std::rc::Rc;
 
-use highwater_answers::assessment::{Assessment, Details, Measure, RecordsResult, ResultLine};
+use highwater_answers::assessment::{
+    Assessment, Details, Measure, OUTAGE_MS, RecordsResult, ResultLine, Status,
+};
 use highwater_answers::changed::Change;
 use highwater_answers::comparison::{Comparison, Length};
 use highwater_engine::pair::Clusters;
@@ -108,7 +111,9 @@ impl RunResult {
         let [mut now] = moment::decisive([run], &Comparison::new(&assessment, &assessment), start);
         let cause = Cause::of_run(run, &assessment, scope(partition(None, &now), start));
         moment::hold_for_group(&mut [(Which::Now, run, &mut now)], &cause);
-        Some(RunResult { now, before: None, start, cause, rule: None })
+        let mut result = RunResult { now, before: None, start, cause, rule: None };
+        result.hold_at_clearest_step(None, run);
+        Some(result)
     }
 
     /// The same for two runs of one script; also `None` if their settings amount to the same.
@@ -130,7 +135,25 @@ impl RunResult {
             &cause,
         );
         let rule = release::changed_rule(&cause, runs);
-        Some(RunResult { now, before: Some((before, change)), start, cause, rule })
+        let mut result = RunResult { now, before: Some((before, change)), start, cause, rule };
+        result.hold_at_clearest_step(Some(runs[0]), runs[1]);
+        Some(result)
+    }
+
+    /// Whether there is a difference, a harm or an outage to explain.
+    #[must_use]
+    pub fn needs_cause(&self) -> bool {
+        let run = &self.now.assessment;
+        match self.comparison() {
+            Some(comparison) => {
+                comparison.changes_outcome()
+                    || comparison.not_comparable.is_some()
+                    || self.cause.question().is_some()
+            }
+            None => {
+                matches!(run.status(), Status::Harmed(_)) || run.outcome.without_writes >= OUTAGE_MS
+            }
+        }
     }
 
     /// The run that the present one is compared with.
@@ -174,17 +197,7 @@ impl RunResult {
         [first, second]
     }
 
-    /// The position of the run before, while the present one is at this position and time.
-    #[must_use]
-    pub fn position_before(&self, before: &Timeline, position: usize, time: Millis) -> usize {
-        match self.before() {
-            Some(side) if position == self.now.position => side.position,
-            _ if position == 0 => 0,
-            _ => before.position_at(time),
-        }
-    }
-
-    /// The state of that run at the result, which can be in the middle of a time that it skips.
+    /// The state of the run before at the result, which can be in the middle of a time that it skips.
     #[must_use]
     pub fn state_before(&self, before: &Timeline, now: &Timeline) -> Option<Rc<Cluster>> {
         let position = self.before()?.position;

@@ -215,21 +215,9 @@ impl Storyboard {
     /// A run and its position, while the present run is at this position and time.
     #[must_use]
     pub fn shown(&self, which: Which, position: usize, time: Millis) -> (&Timeline, usize) {
-        match (which, self.before().zip(self.result())) {
-            (Which::Before, Some((run, result))) => {
-                let moment = self
-                    .moments()
-                    .and_then(|moments| moments.list.get(moments.index_at(position)?));
-                let held = moment
-                    .filter(|moment| time <= moment.at)
-                    .and_then(|moment| moment.before.as_ref());
-                (
-                    run,
-                    held.map_or_else(
-                        || result.position_before(run, position, time),
-                        |moment| moment.position,
-                    ),
-                )
+        match (which, self.before().zip(self.moments())) {
+            (Which::Before, Some((run, moments))) => {
+                (run, moments.position_before(run, position, time))
             }
             _ => (&self.now, position),
         }

@@ -16,18 +16,28 @@ pub(super) fn follow(intent: &Intent, store: &Store) {
     let to_settings = || page::scroll_to_top(".dials");
     let to_picture = || page::scroll_to_top(".stage-frame");
     let has_operations = store.is_calm() && store.panel == Some(Panel::Operations);
+    let has_captions = store.is_calm()
+        && store.is_narrow()
+        && store.moments().is_some()
+        && !store.timeline().is_live();
     let scroll: fn() = match intent {
         // In the simple view, the operations cover the lower half of the screen.
         Intent::Operate(_) | Intent::Show(Some(Panel::Operations)) if store.is_calm() => to_picture,
         Intent::Act(_) if has_operations => || page::scroll_to(".say"),
         _ if intent.starts_playback() => || page::scroll_to(".stage-frame"),
+        // The caption of a script stays on the screen, and covers its picture until the settings make room.
+        Intent::TogglePlay | Intent::ToMoment(_) | Intent::Step(..) if has_captions => {
+            || page::scroll_to_top(".figure")
+        }
         // The menu covers the lower half of the screen.
         Intent::OpenMenu(Menu::Cluster) => to_picture,
         Intent::CloseMenu if store.menu == Some(Menu::Cluster) => to_settings,
         // These move the controls and choose another failure.
         Intent::TakeStep(_) | Intent::ClearerFailure(_) => to_settings,
         // The cost is the last line on the screen.
-        Intent::SliderReleased | Intent::Set(Setting::Acks | Setting::UncleanElection, _)
+        Intent::SliderReleased
+        | Intent::Try(_)
+        | Intent::Set(Setting::Acks | Setting::UncleanElection, _)
             if store.is_calm() && store.is_narrow() =>
         {
             || page::scroll_to_top(".stacked .dials")

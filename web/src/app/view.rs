@@ -133,10 +133,10 @@ impl App {
                                 <div class="say" tabindex="0">
                                     if store.before_run().is_none() { <Narration ..moment() /> }
                                     <ResultLines ..run() />
-                                    if store.before_run().is_none() { <Quiz ..moment() /> }
+                                    if store.before_run().is_none() && !store.is_held() { <Quiz ..moment() /> }
                                     <Notices ..run() />
                                 </div>
-                                if has_result { <NextStep ..run() /> }
+                                if has_result || store.offers_result() { <NextStep ..run() /> }
                             </div>
                         </div>
                         <OpenMenu ..run() />

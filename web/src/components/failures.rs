@@ -110,24 +110,8 @@ pub(crate) fn Failures(ui: &Ui) -> Html {
             <button type="button" class="shape" data-testid="cluster" aria-haspopup="dialog" onclick={ui.send(Intent::OpenMenu(Menu::Cluster))}>
                 { shape::summary(store.timeline().last(), lang) }
             </button>
-            { contrast(ui) }
         </div>
     }
-}
-
-/// The switch of a scenario that compares two values of a setting of its consumers.
-fn contrast(ui: &Ui) -> Html {
-    let store = ui.store();
-    let sides =
-        store.scenario().contrast().into_iter().flatten().filter_map(|side| side.iter().next());
-    let sides: Vec<_> = sides.filter(|(setting, _)| setting.is_of_group()).collect();
-    let Some((setting, _)) = sides.first() else { return Html::default() };
-    let current = store.scenario().effective_settings(store.overrides()).get(*setting);
-    let choices = sides.iter().map(|(setting, value)| {
-        let word = setting.row().write(*value);
-        (format!("side-{word}"), word, current == Some(*value), Intent::Set(*setting, Some(*value)))
-    });
-    ui.segments(setting.row().name, choices)
 }
 
 #[component]

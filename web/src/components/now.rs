@@ -8,6 +8,7 @@ use highwater_phrase::{Label, capacity, moments};
 use highwater_playground::actions::{Action, leader_of_traffic};
 use highwater_playground::caption::Kind;
 use highwater_storyboard::label::short_duration;
+use highwater_storyboard::moments::MomentKind;
 use yew::prelude::*;
 
 use super::Ui;
@@ -20,9 +21,11 @@ pub(crate) fn Narration(ui: &Ui) -> Html {
     if let Some([_, sentence]) = store.sentences() {
         // The result has its own lines, and each of two runs its own sentence.
         let hidden = store.result_lines().is_some();
+        let is_step = store.moment().is_some_and(|moment| moment.kind == MomentKind::Step);
         return html! {
             <section class="now" data-testid="now" {hidden} aria-label={Label::Now.text(ui.lang)}>
                 if !hidden { <p class="what">{ with_terms(ui, &sentence) }</p> }
+                if is_step && !store.is_calm() { { why_button(ui, store.now().event.is_some()) } }
             </section>
         };
     }
@@ -69,9 +72,13 @@ pub(crate) fn Narration(ui: &Ui) -> Html {
                 <button type="button" class="offer" data-testid="crash-in-write"
                     onclick={ui.send(Intent::Act(Action::CrashInNextWrite(leader)))}>{ moments::crash_in_write(ui.lang) }</button>
             }
-            <button type="button" data-testid="why" hidden={now.event.is_none()} onclick={ui.send(Intent::AskWhy)}>
-                { Label::AskWhy.text(ui.lang) }
-            </button>
+            { why_button(ui, now.event.is_some()) }
         </section>
+    }
+}
+
+fn why_button(ui: &Ui, has_event: bool) -> Html {
+    html! {
+        <button type="button" data-testid="why" hidden={!has_event} onclick={ui.send(Intent::AskWhy)}>{ Label::AskWhy.text(ui.lang) }</button>
     }
 }

@@ -20,11 +20,13 @@ use crate::store::Offer;
 pub(crate) fn ResultLines(ui: &Ui) -> Html {
     let store = ui.store();
     let Some(lines) = store.result_lines() else { return Html::default() };
-    let is_advice = store.shown_step() == Some(Step::WhatToSet);
+    let is_advice = store.shown_step() == Some(Step::WhatToSet) || store.prevention().is_some();
+    let has_why = !is_advice
+        && store.result().is_some_and(|result| result.start.is_some() || result.needs_cause());
     let cause = store
         .sentences()
         .map(|[_, now]| now)
-        .filter(|_| store.before_run().is_none() && !is_advice);
+        .filter(|cause| !cause.is_empty() && store.before_run().is_none() && !is_advice);
     let end = store.timeline().last();
     let [first, second] = lines.map(|line| html! { <><b class={severity_class(line.severity)}>{ line.lead }</b>{ " " }{ line.text }</> });
     html! {
@@ -33,7 +35,7 @@ pub(crate) fn ResultLines(ui: &Ui) -> Html {
             <p>{ second }</p>
             <div class={classes!("reason", cause.is_none().then_some("inline"))}>
                 if let Some(cause) = cause { <span data-testid="sentence">{ with_terms(ui, &cause) }</span> }
-                if !is_advice { { " " }{ ui.button("result-why", Label::AskWhy.text(ui.lang), Intent::ShowCause) } }
+                if has_why { { " " }{ ui.button("result-why", Label::AskWhy.text(ui.lang), Intent::ShowCause) } }
                 if let Some(chapter) = store.chapter() {
                     { " " }<a data-testid="learn" href={format!("learn.html?lang={}#{chapter}", ui.lang.tag())}>{ moments::learn(ui.lang) }</a>
                 }
@@ -85,6 +87,10 @@ pub(crate) fn NextStep(ui: &Ui) -> Html {
             highwater_phrase::mirror::what_if_synced(lang),
             Intent::Set(Setting::SyncGroupOffsets, Some(1)),
         ),
+        Some(Offer::Prevention) => ("prevent", moments::prevent(lang), Intent::AskForPrevention),
+        Some(Offer::Settings(settings, name)) => {
+            ("try-settings", moments::compare_with(lang, name), Intent::Try(*settings))
+        }
         Some(Offer::BreakIt) => ("break-it", words::break_it(lang), Intent::Failure(HEALTHY)),
     };
     // Below two stacked pictures, the button shares a row with the result.

@@ -41,9 +41,12 @@ struct RunProps {
 
 #[component]
 fn Sentence(RunProps { ui, which }: &RunProps) -> Html {
+    let sentences = ui.store().sentences();
+    let is_shared =
+        *which == Which::Before && sentences.as_ref().is_some_and(|[_, now]| now.is_empty());
     html! {
-        <div class="sentence">
-            if let Some(sentences) = ui.store().sentences() {
+        <div class={classes!("sentence", is_shared.then_some("shared"))}>
+            if let Some(sentences) = sentences {
                 <p data-testid={test_id(*which, "sentence")}>{ with_terms(ui, &sentences[*which as usize]) }</p>
             }
             if *which == Which::Now { <Narration ..ui.clone() /> }

@@ -17,7 +17,7 @@ use super::controls::Range;
 use super::terms::term;
 use super::{Ui, filtered, kafka};
 use crate::intent::Intent;
-use crate::store::Store;
+use crate::store::{Source, Store};
 
 /// The stops of the slider for `replica.lag.time.max.ms`.
 const LAGS: [u64; 9] = [500, 1_000, 2_000, 5_000, 10_000, 15_000, 30_000, 45_000, 60_000];
@@ -99,6 +99,7 @@ pub(crate) fn Dials(DialsProps { ui, in_force }: &DialsProps) -> Html {
     );
     html! {
         <section class="dials tile" aria-label={Label::Settings.text(lang)}>
+            if !store.options.embed { { subject(ui) } }
             if store.timeline().pair().is_some() { <b class="dials-cluster">{ highwater_phrase::mirror::title(lang, store.timeline().shown()) }</b> }
             { count(ui, Setting::ReplicationFactor, Term::Replica, rf, (at.rf, most)) }
             { count(ui, Setting::MinInsyncReplicas, Term::Minimum, min_isr, (at.min_isr, most)) }
@@ -120,6 +121,28 @@ pub(crate) fn Dials(DialsProps { ui, in_force }: &DialsProps) -> Html {
             </div>
             if !store.options.embed { <>{ for costs }</> }
         </section>
+    }
+}
+
+/// The title of a library scenario, and the switch of a scenario's `contrast`.
+fn subject(ui: &Ui) -> Html {
+    let store = ui.store();
+    let source = &store.choices().source;
+    let has_title =
+        matches!(source, Source::Library(_)) && !source.is_of_playground() && store.is_calm();
+    let switch = store.contrast().map(|contrast| {
+        let sides = contrast.sides.map(|side| {
+            (format!("side-{}", side.value), side.value, side.is_shown, Intent::Try(side.settings))
+        });
+        ui.segments(contrast.name, sides)
+    });
+    html! {
+        if has_title || switch.is_some() {
+            <div class="subject">
+                if has_title { <b aria-hidden="true" data-testid="shown-title">{ store.title() }</b> }
+                { for switch }
+            </div>
+        }
     }
 }
 

@@ -48,9 +48,9 @@ fn moments(ui: &Ui) -> Option<Html> {
     let buttons = moments.list.iter().enumerate().map(|(index, moment)| {
         let (number, title) = (index + 1, moment.title(ui.lang));
         html! {
-            <button type="button" data-testid={format!("moment-{number}")} aria-label={format!("{number} {title}")}
+            <button type="button" data-testid={format!("moment-{number}")} aria-label={format!("{number} {title}").trim_end().to_owned()}
                 aria-current={(store.moment_index() == Some(index)).then_some("step")}
-                onclick={ui.send(Intent::Seek(moment.now.position))}>{ number }<span>{ " " }{ title }</span></button>
+                onclick={ui.send(Intent::ToMoment(index))}>{ number }<span>{ " " }{ title }</span></button>
         }
     });
     Some(

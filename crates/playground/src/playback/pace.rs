@@ -1,11 +1,13 @@
 //! How fast simulated time passes, and where playback pauses.
 
+use highwater_answers::narration;
 use highwater_engine::{Category, Weight};
+use highwater_phrase::Lang;
 use highwater_phrase::capacity::LONG_MS;
 use highwater_protocol::lag::Millis;
 use highwater_scenario::recording::FrameCause;
 use highwater_scenario::{Direction, Timeline};
-use highwater_storyboard::moments::hop;
+use highwater_storyboard::moments::{hop, reading_time};
 
 use super::packets::arrivals;
 use super::{Playback, Stop};
@@ -19,10 +21,6 @@ const MILESTONE_MS: u64 = 1_500;
 const WAIT_MS: u64 = 3_000;
 /// Simulated µs per ms of page time while nothing is in transit.
 const IDLE_RATE: u64 = 2_500;
-/// Page time from one caption to the next.
-const CAPTION_MS: u64 = 1_200;
-/// About how many characters a generated caption has.
-const GENERATED_LENGTH: usize = 70;
 
 /// Where playback pauses, and how it gets there.
 #[doc(hidden)]
@@ -30,12 +28,10 @@ const GENERATED_LENGTH: usize = 70;
 pub enum Pace<'a> {
     /// For a live run: slow motion while a record is in transit, and fast-forward between milestones.
     Milestones(&'a [Milestone]),
-    /// For a failure up to its result: at each moment, for as long as reading takes.
+    /// For a run up to its result: at each moment, for as long as reading takes.
     Moments(&'a [Stop]),
-    /// At every change of the picture.
-    Changes,
-    /// At the script's captions.
-    Captions,
+    /// At every change of the picture, and for reading each caption in this language.
+    Changes(Lang),
 }
 
 /// A part of a run that is played at one rate.
@@ -53,13 +49,15 @@ pub(super) struct Segment {
 impl Pace<'_> {
     /// The segment that is played next, from a position before the end of the run.
     pub(super) fn segment(self, run: &Timeline, position: usize, clock: Playback) -> Segment {
-        let scripted = |start, end, page_ms: fn(u64) -> u64| {
+        let next_change = |lang| {
+            let start = run.step_meaningful(position + 1, Direction::Backward);
+            let end = run.step_meaningful(position, Direction::Forward);
             let micros = (run.time_at(end) - run.time_at(start)) * 1_000;
             Segment {
                 end,
                 until: run.time_at(end),
-                rate: (micros / page_ms(micros)).max(1),
-                pause: reading_time(run, end),
+                rate: (micros / compressed(micros)).max(1),
+                pause: pause_at(run, end, lang),
             }
         };
         match self {
@@ -77,17 +75,8 @@ impl Pace<'_> {
             Pace::Moments(stops) if let Some(stop) = Stop::after(stops, position) => {
                 stop.segment(run, position, clock)
             }
-            Pace::Moments(_) | Pace::Changes => scripted(
-                run.step_meaningful(position + 1, Direction::Backward),
-                run.step_meaningful(position, Direction::Forward),
-                compressed,
-            ),
-            Pace::Captions => {
-                let stops = || run.captions().map(|caption| caption.position);
-                let start = stops().rfind(|stop| *stop <= position).unwrap_or(0);
-                let end = stops().find(|stop| *stop > position).unwrap_or(run.len());
-                scripted(start, end, |_| CAPTION_MS)
-            }
+            Pace::Moments(_) => next_change(None),
+            Pace::Changes(lang) => next_change(Some(lang)),
         }
     }
 }
@@ -119,15 +108,12 @@ fn compressed(micros: u64) -> u64 {
     1_350 + 260 * doublings + 260 * rest / LINEAR
 }
 
-/// The page time for looking at a position and reading its caption, in ms.
-fn reading_time(run: &Timeline, position: usize) -> u64 {
+/// The page time for looking at a position, and for reading its caption if a language is given, in ms.
+fn pause_at(run: &Timeline, position: usize, lang: Option<Lang>) -> u64 {
     let caption = run.captions().rfind(|caption| caption.position == position);
-    let to_read = caption.map_or(0, |caption| {
-        // Measured on the Korean text, so that both languages play alike.
-        let length =
-            caption.text.as_ref().map_or(GENERATED_LENGTH, |text| text.korean().chars().count());
-        (length as u64 * 26).clamp(900, 4_200)
-    });
+    let to_read = caption
+        .zip(lang)
+        .map_or(0, |(caption, lang)| reading_time(&narration::caption(run, caption, lang), lang));
     let frame = run.frame(position.saturating_sub(1));
     let to_look = match frame.map_or(Weight::Detail, |frame| frame.weight) {
         Weight::Detail => 0,

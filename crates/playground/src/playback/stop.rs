@@ -3,7 +3,7 @@
 use highwater_phrase::capacity::LONG_MS;
 use highwater_protocol::lag::Millis;
 use highwater_scenario::Timeline;
-use highwater_storyboard::moments::{Moment, hop};
+use highwater_storyboard::moments::{LOOK_MS, Moment, hop};
 
 use super::Playback;
 use super::pace::{HOP_MS, Segment};
@@ -14,13 +14,11 @@ const SLOW_HOPS: u64 = 4;
 const WAIT_MS: u64 = 900;
 /// The same for a copy that takes hours, whose progress has to be read.
 const LONG_WAIT_MS: u64 = 6_000;
-/// The least page time for looking at a moment's picture.
-const LOOK_MS: u64 = 2_000;
 
 /// A moment as playback needs it.
 #[derive(Clone, Copy, Debug)]
 pub struct Stop {
-    pub(super) position: usize,
+    pub(crate) position: usize,
     pub(super) at: Millis,
     /// The page time for reading its sentences, in ms.
     pub(super) reading: u64,
@@ -37,7 +35,7 @@ impl Stop {
         Stop {
             position: moment.now.position,
             at: moment.at,
-            reading: reading.max(LOOK_MS),
+            reading,
             from,
             slow_from: moment.at.saturating_sub(slow).max(from),
         }

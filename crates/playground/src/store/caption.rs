@@ -10,7 +10,7 @@ impl Store {
     /// The sentence below the picture.
     #[must_use]
     pub fn now(&self) -> Rc<Caption> {
-        let (run, milestones) = (&self.runs.now, self.runs.milestones());
+        let run = &self.runs.now;
         let level = if run.is_live() && !self.options.detailed {
             Level::Milestones
         } else if self.mode == StepMode::Event && !self.is_playing {
@@ -20,9 +20,7 @@ impl Store {
         } else {
             Level::Lesson
         };
-        let position = if self.choices.is_finding && self.is_playing {
-            caption::last_captioned(run, milestones, self.position)
-        } else if self.choices.is_finding && self.position == run.len() {
+        let position = if self.choices.is_finding && self.position == run.len() {
             // A finding of the explorer ends on what it has found.
             caption::last_violation(run).unwrap_or(self.position)
         } else {

@@ -72,8 +72,12 @@ impl Store {
             .filter(|_| self.wants_advice)
             .map(|(_, failure)| (&*failure.text, failure.settings(&now)));
         let mut needed = Vec::new();
-        for run @ (text, settings) in
-            grid.into_iter().chain(self.failure_runs(&sides)).chain(of_steps)
+        for run @ (text, settings) in self
+            .prevention_runs()
+            .into_iter()
+            .chain(grid)
+            .chain(self.failure_runs(&sides))
+            .chain(of_steps)
         {
             if self.cells.cell(text, &settings).is_none() && !needed.contains(&run) {
                 needed.push(run);

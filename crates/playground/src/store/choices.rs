@@ -47,9 +47,9 @@ pub struct Choices {
     pub site: Option<Site>,
     /// The user's own cluster, on which the failures are played.
     pub cluster: Option<Rc<Scenario>>,
-    /// Whether the text is a finding of the explorer, which pauses only at its captions.
+    /// Whether the text is a finding of the explorer, whose script cuts links only to hold fetches back.
     pub is_finding: bool,
-    /// Whether the text was written from the user's actions.
+    /// Whether the text was written from the user's actions, and the user has not asked for its result.
     pub is_made_by_hand: bool,
     /// The user's settings, while a finding is played under the generation that stands for their release.
     pub searched_from: Option<Settings>,

@@ -10,6 +10,7 @@ use highwater_scenario::failures::{Failure, HEALTHY};
 use highwater_scenario::history;
 use highwater_scenario::model::Scenario;
 use highwater_scene::diagram::Subject;
+use highwater_storyboard::faults::has_fault;
 
 use super::grid::EXAMPLE;
 use super::visited::Visit;
@@ -30,6 +31,8 @@ pub struct Derived {
     pub history: Option<Rc<str>>,
     /// Whether the runs were judged without any action. Waits that make two runs equally long are recorded afterwards.
     pub(super) is_script_only: bool,
+    /// Whether the user is acting, and something has failed.
+    pub(super) has_own_fault: bool,
     /// The failure that is shown, if the user has not acted in it.
     pub failure: Option<&'static str>,
     /// Every failure. The healthy run and the failures of the table come first.
@@ -69,18 +72,13 @@ impl Derived {
 
         let has_failed_over =
             runs.now().is_live() && runs.now().pair().is_some_and(|pair| pair.has_failed_over());
-        // A user who is acting is not interrupted by a result.
-        let is_own_script = choices.source == Source::OwnText
-            && runs.now().is_live()
-            && choices.actions.is_empty()
-            && !choices.is_made_by_hand
-            && !choices.scenario.is_own_cluster()
-            && choices.scenario.slug() != HEALTHY;
-        runs.update(
-            choices.before_to_play(),
-            choices.site,
-            has_failed_over || is_own_script || failure.is_some_and(|name| name != HEALTHY),
-        );
+        // A user who is acting is not interrupted by a result, and neither is a healthy cluster.
+        let is_acting = choices.is_made_by_hand || !runs.now().follows_script();
+        let needs_result = match failure {
+            Some(name) => name != HEALTHY,
+            None => has_failed_over || !is_acting,
+        };
+        runs.update(choices.before_to_play(), choices.site, needs_result);
         let (run, mut subject) = (runs.now(), runs.subject());
         subject.producer |= choices.source == Source::FreePlay;
         Derived {
@@ -89,6 +87,7 @@ impl Derived {
             grid: previous.grid.showing(history.clone(), example),
             history,
             is_script_only: choices.actions.is_empty(),
+            has_own_fault: is_acting && has_fault(run),
             failure,
             failures,
             cluster,
@@ -168,6 +167,7 @@ impl Store {
         self.cells.keep_only(texts.chain([&self.derived.grid.text]).cloned());
         self.run += 1;
         (self.invalid_text, self.inquiry.is_old, self.wants_advice) = (None, true, false);
+        self.wants_prevention = false;
         self.position = self.position.min(self.runs.now().len());
         self.clock = Playback::at(self.runs.now().time_at(self.position));
         self.update_least_height();

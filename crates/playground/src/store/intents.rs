@@ -55,6 +55,7 @@ impl Store {
             | Intent::ToEnd
             | Intent::Step(..)
             | Intent::Seek(_)
+            | Intent::ToMoment(_)
             | Intent::SeekTime(_)
             | Intent::Tick(_) => self.move_in_time(intent),
             Intent::StepMode(mode) => self.mode = mode,
@@ -97,7 +98,9 @@ impl Store {
             Intent::ReferenceFailure(name) => self.open_reference_failure(name),
             Intent::ClearerFailure(name) => self.open_clearer_failure(name),
             Intent::SliderReleased => self.show_change(),
-            Intent::ToResult => self.go_to_result(),
+            Intent::ToResult => self.show_result(),
+            Intent::AskForPrevention => self.wants_prevention = true,
+            Intent::Try(settings) => self.try_settings(settings),
             Intent::CompareWith(settings) => self.show_beside(settings),
             Intent::CloseBefore => self.close_before(),
             Intent::TakeStep(step) => self.take_step(step),

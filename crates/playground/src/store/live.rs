@@ -10,6 +10,8 @@ use crate::playback::{Motion, OPENING_MS, Playback};
 
 /// A live run is recorded ahead in pieces of this length.
 const PIECE_MS: Millis = 30_000;
+/// Longer than the default timeouts by which a fault is noticed. The longest is a consumer's session, 45 s.
+const TIMEOUT_MS: Millis = 50_000;
 /// How long a run goes on after its script and its last action, before it starts over.
 const IDLE_MAX_MS: Millis = 15 * 60_000;
 
@@ -27,6 +29,10 @@ impl Store {
             && (is_own_cluster || failures::text(self.choices.scenario.slug()).is_some())
         {
             self.go_to_time(OPENING_MS);
+        } else if position > 0
+            && self.result().is_some_and(|result| result.now.position == position)
+        {
+            self.go_to_result();
         } else {
             self.go_to(position);
         }
@@ -44,7 +50,12 @@ impl Store {
     }
 
     pub(super) fn record_ahead(&mut self) {
-        self.record_until(self.clock.now() + 2_000);
+        let now = self.clock.now();
+        // Playback can skip a wait only if it knows what ends the wait.
+        let last = self.runs.milestones().iter().rfind(|milestone| milestone.at <= now);
+        let timeout =
+            last.filter(|_| self.derived.has_own_fault).map_or(0, |last| last.at + TIMEOUT_MS);
+        self.record_until(timeout.max(now + 2_000));
     }
 
     fn record_until(&mut self, time: Millis) {

@@ -4,7 +4,7 @@ use highwater_engine::broker::Broker;
 use highwater_phrase::{Locale, result as words};
 use highwater_scenario::Direction;
 use highwater_scene::sequence::{Entry, Sequence};
-use highwater_storyboard::moments::{Moment, Moments};
+use highwater_storyboard::moments::{Moment, MomentKind, Moments};
 use highwater_wire::answers::why_event;
 
 use super::{Store, Which};
@@ -19,16 +19,18 @@ impl Store {
     /// The index of the moment whose sentences are shown. While the picture moves to a moment, it is that one.
     #[must_use]
     pub fn moment_index(&self) -> Option<usize> {
+        let moments = self.moments()?;
         match self.motion {
+            _ if self.is_held() => Some(moments.before_result().len()),
             Motion::Full => self.moment_ahead(),
-            Motion::Reduced => self.moments()?.index_at(self.position),
+            Motion::Reduced => moments.index_at(self.position),
         }
     }
 
     /// The index of the moment at which playback holds, or to which it is on its way.
     pub(super) fn moment_ahead(&self) -> Option<usize> {
         let moments = self.moments()?;
-        if self.is_playing && self.result()?.start.is_some_and(|start| start <= self.clock.now()) {
+        if self.is_playing && moments.start <= self.clock.now() {
             moments.index_ahead(self.position, self.clock.micros())
         } else {
             moments.index_at(self.position)
@@ -59,6 +61,7 @@ impl Store {
         let result = self.result_lines().filter(|_| self.is_held()).into_iter().flatten();
         let mut lines = Vec::from_iter(result.map(|line| format!("{} {}", line.lead, line.text)));
         match self.before_run() {
+            Some(_) if now.is_empty() => lines.push(before),
             Some(_) => lines.extend([
                 format!("{}: {before}", words::before(self.lang)),
                 format!("{}: {now}", words::now(self.lang)),
@@ -85,22 +88,64 @@ impl Store {
         self.derived.stops[self.lang.pick(0, 1)].get_or_init(|| self.runs.stops(self.lang))
     }
 
-    /// The position of the next or the previous moment. Going back ends at the first; after the result there is none.
+    /// The index of the next or the previous moment. Going back ends at the first; after the result there is none.
     pub(super) fn adjacent_moment(&self, direction: Direction) -> Option<usize> {
-        self.result()
-            .filter(|result| result.start.is_some() && self.position <= result.now.position)?;
-        let mut positions = self.moments()?.list.iter().map(|moment| moment.now.position);
-        match direction {
-            Direction::Forward => positions.find(|position| *position > self.position),
-            Direction::Backward => positions
-                .rfind(|position| *position < self.position)
-                .or(self.moment().map(|moment| moment.now.position)),
+        let moments = self.moments()?;
+        let (steps, result) = (moments.before_result(), moments.before_result().len());
+        if moments.list.iter().all(|moment| moment.now.position < self.position) {
+            return None;
+        }
+        match (direction, self.is_held()) {
+            (Direction::Forward, true) => moments.returns_to_result().then_some(result),
+            (Direction::Forward, false) => {
+                Some(steps.partition_point(|moment| moment.now.position <= self.position))
+            }
+            (Direction::Backward, true) => result.checked_sub(1),
+            (Direction::Backward, false) => steps
+                .iter()
+                .rposition(|moment| moment.now.position < self.position)
+                .or(self.moment_index()),
         }
     }
 
-    /// Answers the sentence that is shown: a moment's with the cause, and an event's with the chain that led to it.
+    pub(super) fn go_to_moment(&mut self, index: usize) {
+        match self.moments().and_then(|moments| moments.before_result().get(index)) {
+            Some(moment) => self.go_to(moment.now.position),
+            None => self.go_to_result(),
+        }
+    }
+
+    /// Plays the moments from their start.
+    pub(super) fn replay_moments(&mut self) {
+        match self.moments().map_or(0, |moments| moments.start) {
+            0 => self.go_to(0),
+            time => self.go_to_time(time),
+        }
+        self.play();
+        if let Some(first) =
+            self.stops().first().copied().filter(|stop| stop.position == self.position)
+        {
+            self.clock.hold(&first);
+        }
+    }
+
+    /// Whether playback of the moments has come to the result, if it moves to this position.
+    pub(super) fn reaches_result(&self, position: usize) -> bool {
+        let Some(moments) = self.moments() else { return false };
+        let Some(last) = moments.on_timeline().last().map(|moment| moment.now.position) else {
+            return false;
+        };
+        if !moments.returns_to_result() {
+            return self.position < last && last <= position;
+        }
+        // The last caption has to be read first.
+        self.position <= last && (last < position || last == position && !self.clock.is_pausing())
+    }
+
+    /// Answers the sentence that is shown: a failure's moment with the cause, and a step or an event with the chain that
+    /// led to it.
     pub(super) fn ask_why(&mut self) {
-        if self.moment().is_some() {
+        if self.moment().is_some_and(|moment| moment.kind != MomentKind::Step) {
             self.show_cause();
         } else if let Some(event) = self.now().event {
             self.ask(why_event(event.0).into());

@@ -1,31 +1,18 @@
-//! Playing a failure up to its result, and what that result offers next.
+//! Playing a run up to its result, and what that result says.
 
 use highwater_answers::assessment::ResultLine;
 use highwater_phrase::{moments, result as words};
 use highwater_protocol::KafkaVersion;
-use highwater_scenario::Settings;
-use highwater_scenario::link::Link;
 use highwater_storyboard::cause::{DecisionKind, Question};
 use highwater_storyboard::label::Severity;
 use highwater_storyboard::result::{CopiesResult, RunResult};
 
-use super::Store;
-use crate::comparison::{FailureScenario, baseline};
+use super::{Choices, Store};
+use crate::caption::{Level, last_violation};
+use crate::comparison::FailureScenario;
 use crate::intent::Partitions;
 use crate::playback::Motion;
 use crate::steps::Step;
-
-/// What a result suggests doing next.
-pub enum Offer<'a> {
-    /// Another position of the controls.
-    Step(Step),
-    /// A failure in which the last change matters more.
-    Failure(&'a FailureScenario),
-    /// The running cluster.
-    BreakIt,
-    /// The same failover with `sync.group.offsets.enabled`.
-    SyncedOffsets,
-}
 
 impl Store {
     /// The result that playback holds at. The detailed view and the embedded form have room for neither it nor two pictures.
@@ -40,7 +27,21 @@ impl Store {
     /// Whether playback holds at the result.
     #[must_use]
     pub fn is_held(&self) -> bool {
-        !self.is_playing && self.result().is_some_and(|it| it.now.position == self.position)
+        !self.is_playing
+            && self.result().is_some_and(|result| result.now.position == self.position)
+            && (self.is_at_result
+                || self.moments().is_some_and(|moments| !moments.returns_to_result()))
+    }
+
+    /// Whether the user's own faults have a result that is shown only on request.
+    #[must_use]
+    pub fn offers_result(&self) -> bool {
+        self.derived.has_own_fault
+            && self.runs.result().is_none()
+            && self.derived.history.is_some()
+            && self.challenge.is_none()
+            && !self.options.detailed
+            && !self.options.embed
     }
 
     /// The lines of the result, while playback holds there. The gain and the cost of two runs are shown throughout.
@@ -50,6 +51,22 @@ impl Store {
             self.result().filter(|result| self.is_held() || result.before().is_some())?,
             self.lang,
         );
+        if let Some(prevention) = self.prevention() {
+            return Some(prevention.lines(
+                &self.runs.now,
+                &self.choices.settings,
+                &result.cause,
+                lang,
+            ));
+        }
+        if self.is_finding()
+            && let Some(position) = last_violation(&self.runs.now)
+        {
+            // The links that a finding cuts are no fault, so the outage that they cause is not its result.
+            let [records, _] = result.lines(lang);
+            let found = self.runs.caption(position, Level::Changes, lang).sentence.what.clone();
+            return Some([records, ResultLine::new(Severity::Loss, String::new(), found)]);
+        }
         if !self.wants_advice {
             return Some(result.lines(lang));
         }
@@ -96,7 +113,7 @@ impl Store {
     /// What the result says about restoring the copies.
     #[must_use]
     pub fn copies_result(&self) -> Option<CopiesResult> {
-        let result = self.result().filter(|_| !self.wants_advice)?;
+        let result = self.result().filter(|_| !self.wants_advice && !self.wants_prevention)?;
         // The size of the log changes a gain or a cost only if writes wait for a copy.
         let waits_for_copy = result.now.assessment.writes.below_minimum > 0;
         result.now.copies.filter(|copies| {
@@ -106,81 +123,6 @@ impl Store {
 
     pub(super) fn gain_and_cost(&self) -> Option<[ResultLine; 2]> {
         self.result().filter(|it| it.before().is_some()).map(|it| it.lines(self.lang))
-    }
-
-    /// The next step after the result.
-    #[must_use]
-    pub fn offer(&self) -> Offer<'_> {
-        let shown = self.shown_step();
-        if self.wants_advice {
-            Offer::BreakIt
-        } else if self.runs.now.pair().is_some_and(|it| {
-            it.has_failed_over()
-                && it.source.partitions().any(|id| it.checkpoint(id).is_some())
-                && !it.config().settings.syncs_group_offsets
-        }) {
-            Offer::SyncedOffsets
-        } else if self.derived.assessment.outcome.has_failed_over()
-            || self.result().is_some_and(|result| result.cause.is_about_group())
-        {
-            Offer::BreakIt
-        } else if shown.is_none()
-            && !self.has_earlier_change()
-            && let Some(clearer) = self.clearer_failure()
-        {
-            Offer::Failure(clearer)
-        } else {
-            // A link can have the settings of a step without its second run.
-            let next = self.step_of_settings().map(Step::next);
-            Offer::Step(next.unwrap_or_else(|| self.first_step()))
-        }
-    }
-
-    fn first_step(&self) -> Step {
-        let step = Step::first(self.derived.failure, self.last_set);
-        if step.is_answered_by(self.derived.failure, &self.dial_settings()) {
-            step.next()
-        } else {
-            step
-        }
-    }
-
-    /// Whether the runs differ by more than the last change, which would get the blame for a difference in another failure.
-    fn has_earlier_change(&self) -> bool {
-        let Some((before, last)) = self.before_settings().zip(self.last_set) else { return false };
-        let others = |it: &Settings| it.filter(|setting, _| setting != last);
-        !last.is_of_version()
-            && !self.choices.scenario.plays_alike(&others(&before), &others(&self.choices.settings))
-    }
-
-    /// The step that the runs show, however the user got there.
-    #[must_use]
-    pub fn shown_step(&self) -> Option<Step> {
-        if self.wants_advice {
-            Some(Step::WhatToSet)
-        } else {
-            self.before_run().and(self.step_of_settings())
-        }
-    }
-
-    fn step_of_settings(&self) -> Option<Step> {
-        Step::showing(self.failure_named(self.derived.failure?)?, &self.dial_settings())
-    }
-
-    pub(super) fn take_step(&mut self, step: Step) {
-        let present = self.chosen_settings();
-        self.open_failure_beside(step.failure(), step.settings(&present), Some(baseline(&present)));
-        if step == Step::WhatToSet {
-            self.wants_advice = true;
-            self.go_to_result();
-        }
-    }
-
-    /// Restores the last step, which has the runs of the first screen. Any other step follows from its runs.
-    pub(super) fn resume_step(&mut self, link: &Link) {
-        self.wants_advice = link.step == Some(Step::WhatToSet.number())
-            && self.before_run().is_none()
-            && self.derived.failure == Some(Step::WhatToSet.failure());
     }
 
     /// The chapter of Learn on the result's cause.
@@ -220,7 +162,20 @@ impl Store {
     pub(super) fn go_to_result(&mut self) {
         if let Some(result) = self.result() {
             self.go_to(result.now.position);
+            self.is_at_result = true;
         }
+    }
+
+    /// Goes to the result. The user's own faults become a script first, which has one.
+    pub(super) fn show_result(&mut self) {
+        if self.offers_result()
+            && let Some(choices) = self.with_actions_in_script()
+        {
+            self.undo_stack.push(self.snapshot());
+            (self.notice, self.opened) = (None, None);
+            self.choose(Choices { is_made_by_hand: false, ..choices });
+        }
+        self.go_to_result();
     }
 
     /// Shows what a setting has changed, once its control is released.
@@ -235,16 +190,7 @@ impl Store {
         if self.motion == Motion::Reduced {
             self.go_to_result();
         } else if self.result().is_some() {
-            self.go_to_first_fault();
-            self.play();
-        }
-    }
-
-    /// Goes to where a replay begins.
-    pub(super) fn go_to_first_fault(&mut self) {
-        match self.result().and_then(|result| result.start) {
-            Some(time) => self.go_to_time(time),
-            None => self.go_to(0),
+            self.replay_moments();
         }
     }
 }

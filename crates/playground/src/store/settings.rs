@@ -118,6 +118,17 @@ impl Store {
         self.show_change();
     }
 
+    /// Changes the settings as one press of a control does.
+    pub(super) fn try_settings(&mut self, settings: Settings) {
+        let present = self.choices.settings;
+        let is_changed = |setting: &Setting| settings.get(*setting) != present.get(*setting);
+        if let Some(setting) = Setting::ALL.iter().copied().find(is_changed) {
+            self.last_set = None;
+            self.rerun(settings, setting);
+            self.show_change();
+        }
+    }
+
     pub(super) fn reset_settings(&mut self) {
         let usual = self.choices.usual_settings();
         if self.choices.settings != usual {

@@ -7,6 +7,7 @@ use highwater_scenario::{Settings, Timeline};
 use highwater_scene::diagram::{Diagram, PictureSize};
 use highwater_scene::stage::{OFFSET_SLIDER, Stage};
 use highwater_scene::{SceneSnapshot, View};
+use highwater_storyboard::cause::Question;
 use highwater_storyboard::moments::MomentKind;
 use highwater_storyboard::result::{RunResult, write_state};
 use highwater_storyboard::runs::recent_events;
@@ -34,7 +35,13 @@ impl Store {
     #[must_use]
     pub fn stage(&self) -> Stage {
         let size = PictureSize { width: self.size.0, height: self.size.1 };
-        Stage { size, has_two: self.before_run().is_some(), has_details: !self.is_calm() }
+        // The captions of a script name offsets and epochs.
+        let is_script = !self.runs.now.is_live() && !self.is_finding();
+        Stage {
+            size,
+            has_two: self.before_run().is_some(),
+            has_details: !self.is_calm() || is_script,
+        }
     }
 
     /// Whether the page leaves out what is under Details.
@@ -128,7 +135,9 @@ impl Store {
     /// A run, and the position at which it is shown.
     #[must_use]
     pub fn shown(&self, which: Which) -> (&Timeline, usize) {
-        self.runs.shown(which, self.position, self.clock.now())
+        let (run, position) = self.runs.shown(which, self.position, self.clock.now());
+        let held = self.result().filter(|_| self.is_held()).and_then(|result| result.side(which));
+        (run, held.map_or(position, |side| side.position))
     }
 
     #[must_use]
@@ -232,7 +241,14 @@ impl Store {
             && !self.stage().is_stacked()
             && has_controller_acted(&self.runs.now, self.runs.milestones(), reached);
         if self.is_fitted() {
-            return self.stage().diagram(scene, &subject, height, self.lang);
+            let diagram = self.stage().diagram(scene, &subject, height, self.lang);
+            // The simple view shows each replica's high watermark only where a truncation depends on it.
+            let question = self.result().and_then(|result| result.cause.question());
+            if self.is_calm() && !self.runs.now.is_live() && question != Some(Question::Truncation)
+            {
+                return diagram.with_replica_details(false);
+            }
+            return diagram;
         }
         let size = PictureSize { width: self.size.0, height };
         let diagram = Diagram::of(scene, &subject, size, self.lang)

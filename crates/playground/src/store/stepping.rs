@@ -25,13 +25,14 @@ impl Store {
             Intent::ToEnd => self.go_to(self.runs.now.len()),
             Intent::Step(direction, mode) => self.step(direction, mode.unwrap_or(self.mode)),
             Intent::Seek(position) => self.go_to(position),
+            Intent::ToMoment(index) => self.go_to_moment(index),
             _ => {}
         }
     }
 
     /// Stands still at a position.
     pub(super) fn go_to(&mut self, position: usize) {
-        self.is_playing = false;
+        (self.is_playing, self.is_at_result) = (false, false);
         self.position = position.min(self.runs.now.len());
         (self.menu, self.shows_cause) = (None, false);
         self.count_guesses();
@@ -40,7 +41,7 @@ impl Store {
     }
 
     pub(super) fn play(&mut self) {
-        self.is_playing = true;
+        (self.is_playing, self.is_at_result) = (true, false);
         self.clock.skip_pause();
     }
 
@@ -62,7 +63,10 @@ impl Store {
             return;
         }
         self.record_ahead();
-        if self.position == self.runs.now.len() && self.runs.now.last_clusters().has_lost_metadata()
+        let has_moment_ahead = self.moment_ahead().is_some();
+        if !has_moment_ahead
+            && self.position == self.runs.now.len()
+            && self.runs.now.last_clusters().has_lost_metadata()
         {
             self.is_playing = false;
             return;
@@ -70,45 +74,49 @@ impl Store {
         if self.runs.now.is_live() && self.start_over_at_limit() {
             return;
         }
-        let pace = match (self.runs.now.is_live(), self.choices.is_finding) {
-            (true, _) if self.moment_ahead().is_some() => Pace::Moments(self.stops()),
-            (true, _) => Pace::Milestones(self.runs.milestones()),
-            (false, true) => Pace::Captions,
-            (false, false) => Pace::Changes,
+        let pace = if has_moment_ahead {
+            Pace::Moments(self.stops())
+        } else if self.runs.now.is_live() {
+            Pace::Milestones(self.runs.milestones())
+        } else {
+            Pace::Changes(self.lang)
         };
         let micros = ms.min(TICK_MAX_MS) * SPEEDS[self.speed.min(SPEEDS.len() - 1)];
         let mut clock = self.clock;
         let to = clock.play(&self.runs.now, self.position, pace, self.motion, micros.into());
         self.clock = clock;
-        let result = self
-            .result()
-            .map(|result| result.now.position)
-            .filter(|result| self.position < *result && *result <= to);
         // A replay beside the run before does not ask the script's questions again.
         let question = self.next_open(self.position, to).filter(|_| self.before_run().is_none());
-        if let Some(stop) = question.or(result) {
-            self.go_to(stop);
+        if let Some(question) = question {
+            self.go_to(question);
+        } else if self.reaches_result(to) {
+            self.go_to_result();
         } else if to != self.position {
             self.position = to;
             self.count_guesses();
             self.judge_challenge();
         }
-        self.is_playing &= self.runs.now.is_live() || self.position < self.runs.now.len();
+        self.is_playing &=
+            has_moment_ahead || self.runs.now.is_live() || self.position < self.runs.now.len();
     }
 
     fn toggle_play(&mut self) {
         self.notice = None;
         if self.is_playing {
             // The sentences that are being read stay, with the picture that they describe.
-            match self.moment() {
-                Some(moment) => self.go_to(moment.now.position),
+            match self.moment_index() {
+                Some(index) => self.go_to_moment(index),
                 None => self.is_playing = false,
             }
             return;
         }
         if self.is_held() {
-            self.go_to_first_fault();
-        } else if self.position == self.runs.now.len() && !self.runs.now.is_live() {
+            return self.replay_moments();
+        }
+        if self.position == self.runs.now.len()
+            && !self.runs.now.is_live()
+            && self.moment().is_none()
+        {
             if self.is_open_ended() {
                 self.go_on();
             } else {
@@ -140,8 +148,15 @@ impl Store {
         } else if direction == Direction::Forward && at_end && self.is_open_ended() {
             self.go_on();
         }
+        if mode == StepMode::Meaning
+            && let Some((index, moments)) = self.adjacent_moment(direction).zip(self.moments())
+        {
+            return match self.next_open(self.position, moments.list[index].now.position) {
+                Some(question) if !self.is_held() => self.go_to(question),
+                _ => self.go_to_moment(index),
+            };
+        }
         let to = match (mode, direction) {
-            (StepMode::Meaning, _) if let Some(moment) = self.adjacent_moment(direction) => moment,
             (StepMode::Meaning, _) => self.runs.now.step_meaningful(self.position, direction),
             (StepMode::Round, _) => self.runs.now.step_round(self.position, direction),
             (StepMode::Event, Direction::Forward) => self.position + 1,

@@ -11,6 +11,7 @@ pub(super) struct Snapshot {
     choices: Choices,
     result: Option<SavedResult>,
     position: usize,
+    is_at_result: bool,
     clock: Playback,
 }
 
@@ -56,6 +57,7 @@ impl Store {
             choices: self.choices.clone(),
             result: self.runs.save_result(),
             position: self.position,
+            is_at_result: self.is_at_result,
             clock: self.clock,
         }
     }
@@ -90,6 +92,6 @@ impl Store {
         }
         self.runs.now.extend_to(snapshot.position);
         self.go_to(snapshot.position);
-        self.clock = snapshot.clock;
+        (self.clock, self.is_at_result) = (snapshot.clock, snapshot.is_at_result);
     }
 }

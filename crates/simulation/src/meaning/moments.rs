@@ -21,7 +21,7 @@ pub(super) fn check(
     result: &RunResult,
 ) {
     let moments = Moments::new(before, now, result, is_first_run(now).then_some(OPENING_MS));
-    let positions = Vec::from_iter(moments.list.iter().map(|moment| moment.now.position));
+    let positions = Vec::from_iter(moments.on_timeline().iter().map(|moment| moment.now.position));
     report.check(
         State(now.last()),
         &("The moments are in order", &positions),

@@ -98,7 +98,9 @@ impl<'a> Observer<'a> {
         // Below two different outcomes, the runs' own decisions would read as the cause of the difference.
         let is_unexplained = matches!(result.cause, Cause::Unknown(_))
             && result.comparison().is_some_and(|comparison| comparison.changes_outcome());
-        let decision = result.cause.decision(which).filter(|_| !is_unexplained);
+        // In a script that does no harm, a decision that has avoided harm is seldom the subject.
+        let is_wanted = !is_unexplained && (result.start.is_some() || result.needs_cause());
+        let decision = if is_wanted { result.cause.decision(which) } else { None };
         // The lines of a single run's result say what happened already.
         let outcome = || {
             Some(Statement::Outcome(

@@ -1,13 +1,13 @@
 //! The moments of a script: its author's captions, or else its notable events.
 
-use highwater_engine::{Category, EventId, Weight};
+use highwater_engine::{Category, EventId, Fact, Weight};
 use highwater_phrase::tell;
-use highwater_scenario::Timeline;
+use highwater_scenario::{Timeline, failures};
 
 use super::{Moment, MomentKind, RunMoment, Statement};
 use crate::Which;
 use crate::alignment::Alignment;
-use crate::result::RunResult;
+use crate::cause::Cause;
 
 /// A script without captions has at most so many moments before its result.
 const EVENTS_MAX: usize = 12;
@@ -41,28 +41,58 @@ pub fn matching_caption(run: &Timeline, index: usize, line: u32) -> Option<usize
     nearest.map(|(own, _)| own)
 }
 
-pub(crate) fn of_captions(before: Option<&Timeline>, now: &Timeline) -> Vec<Moment> {
-    let caption = |run: &Timeline, index| {
-        Some(run_moment(run.captions().nth(index)?.position, Statement::Caption(index)))
-    };
-    let moments = now.captions().enumerate().map(|(index, own)| Moment {
-        kind: MomentKind::Step,
-        at: now.time_at(own.position),
-        before: before.and_then(|run| caption(run, matching_caption(run, index, own.line)?)),
-        now: run_moment(own.position, Statement::Caption(index)),
-    });
-    moments.collect()
-}
-
-/// The notable events around the decision of a result.
-pub(crate) fn of_events(
+/// The author's captions, with the generated moments that come before the first caption or after the last.
+pub(crate) fn with_captions(
+    mut generated: Vec<Moment>,
     before: Option<&Timeline>,
     now: &Timeline,
-    result: &RunResult,
 ) -> Vec<Moment> {
+    let captions = of_captions(before, now);
+    if let Some((first, last)) = captions.first().zip(captions.last()) {
+        // Outside its captions, a script cuts and restores links to set its scene.
+        let is_about_link = |statement: &Statement| match statement {
+            Statement::Event(id, _) => now.event(*id).is_some_and(|event| {
+                matches!(event.fact, Fact::LinkCut { .. } | Fact::LinkHealed { .. })
+            }),
+            _ => false,
+        };
+        generated.retain(|moment| !moment.now.statements.iter().any(is_about_link));
+        let start = generated.partition_point(|moment| moment.now.position < first.now.position);
+        let end = generated.partition_point(|moment| moment.now.position <= last.now.position);
+        generated.splice(start..end, captions);
+    }
+    generated
+}
+
+/// A moment for each position with captions. The captions of the playground's failures only add to their events.
+fn of_captions(before: Option<&Timeline>, now: &Timeline) -> Vec<Moment> {
+    let scenario = now.model();
+    if now.is_live() && (scenario.is_own_cluster() || failures::text(scenario.slug()).is_some()) {
+        return Vec::new();
+    }
+    let at = |run: &Timeline, position| {
+        let captions =
+            run.captions().enumerate().filter(|(_, caption)| caption.position == position);
+        let statements = captions.map(|(index, _)| Statement::Caption(index)).collect();
+        RunMoment { position, statements, record: None, offset: None }
+    };
+    let mut moments = Vec::from_iter(now.captions().enumerate().map(|(index, own)| Moment {
+        kind: MomentKind::Step,
+        at: now.time_at(own.position),
+        before: before.and_then(|run| {
+            Some(at(run, run.captions().nth(matching_caption(run, index, own.line)?)?.position))
+        }),
+        now: at(now, own.position),
+    }));
+    moments.dedup_by_key(|moment| moment.now.position);
+    moments
+}
+
+/// The notable events around the decision of a cause.
+pub(crate) fn of_events(before: Option<&Timeline>, now: &Timeline, cause: &Cause) -> Vec<Moment> {
     let mut events = notable_events(now);
     // An operation, such as a seek, is notable only if it decides the result.
-    if let Some(decision) = result.cause.decision(Which::Now)
+    if let Some(decision) = cause.decision(Which::Now)
         && let Err(index) =
             events.binary_search_by_key(&decision.position, |(position, _)| *position)
         && let Some(event) = now
@@ -72,7 +102,7 @@ pub(crate) fn of_events(
     {
         events.insert(index, (decision.position, event.id));
     }
-    let decided = result.cause.decision(Which::Now).map_or(now.len(), |decision| decision.position);
+    let decided = cause.decision(Which::Now).map_or(now.len(), |decision| decision.position);
     events.truncate(
         EVENTS_MAX
             .max(events.partition_point(|(position, _)| *position <= decided) + AFTER_DECISION),

@@ -43,7 +43,9 @@ impl Storyboard {
         time: Millis,
     ) -> Option<SceneSnapshot> {
         let is_at_result = moment.kind == MomentKind::Result && position == moment.now.position;
-        let (own, (run, position)) = (moment.of(which)?, self.shown(which, position, time));
+        let (own, (run, on_the_way)) = (moment.of(which)?, self.shown(which, position, time));
+        let is_reached = position == moment.now.position && time <= moment.at;
+        let position = if is_reached { own.position } else { on_the_way };
         let state = if is_at_result && which == Which::Before {
             self.result()?.state_before(run, &self.now)?
         } else {

@@ -1,24 +1,20 @@
 //! A storyboard without pictures, for the terminal and for JSON.
 
-use highwater_answers::assessment::{OUTAGE_MS, Status};
 use highwater_phrase::{Lang, Locale};
 
 use super::Storyboard;
 use crate::cause::Cause;
-use crate::moments::{Moment, MomentKind, script};
+use crate::moments::{Moment, script};
 
 impl Storyboard {
-    /// What leads to the result: the author's captions, or else the moments of a failure, or else the notable events.
+    /// The moments that lead to the result.
     #[must_use]
     pub fn moments_before_result(&self) -> Vec<Moment> {
-        if self.now.captions().next().is_some() {
-            return script::of_captions(self.before(), &self.now);
+        match self.moments() {
+            Some(moments) => moments.before_result().to_vec(),
+            // A run in which nothing fails has no result.
+            None => script::with_captions(Vec::new(), self.before(), &self.now),
         }
-        let Some((result, moments)) = self.result().zip(self.moments()) else { return Vec::new() };
-        if result.start.is_none() {
-            return script::of_events(self.before(), &self.now, result);
-        }
-        moments.list.iter().filter(|moment| moment.kind != MomentKind::Result).cloned().collect()
     }
 
     /// The gain and the cost of two runs, or the summary of one.
@@ -34,18 +30,7 @@ impl Storyboard {
     #[must_use]
     pub fn cause(&self) -> Option<&Cause> {
         let result = self.result()?;
-        let run = &result.now.assessment;
-        let needs_cause = match result.comparison() {
-            Some(comparison) => {
-                comparison.changes_outcome()
-                    || comparison.not_comparable.is_some()
-                    || result.cause.question().is_some()
-            }
-            None => {
-                matches!(run.status(), Status::Harmed(_)) || run.outcome.without_writes >= OUTAGE_MS
-            }
-        };
-        needs_cause.then_some(&result.cause)
+        result.needs_cause().then_some(&result.cause)
     }
 
     #[must_use]

@@ -1,0 +1,130 @@
+//! "What would have prevented this?": the remedy whose replay does not have the run's worst harm.
+
+use highwater_answers::assessment::{Assessment, Details, Harm, Measure, ResultLine, Severity};
+use highwater_answers::changed::differing_settings;
+use highwater_answers::comparison::{Comparison, Length};
+use highwater_phrase::{Lang, moments as words};
+use highwater_scenario::settings::Setting;
+use highwater_scenario::{Settings, Timeline};
+use highwater_storyboard::cause::Cause;
+use highwater_storyboard::remedies::{Remedy, not_replayed};
+
+use crate::advice::{helps, is_gain, main_outage};
+
+pub enum Prevention {
+    /// Some replays have no result yet.
+    Pending,
+    /// The best remedy, and the comparison of its run with the harmed one.
+    Found(Remedy, Box<Comparison>),
+    /// No remedy avoids the harm, and these settings reduce it.
+    Reduced(Settings),
+    /// No change of these settings helps.
+    None(Vec<Setting>),
+}
+
+impl Prevention {
+    /// Chooses the first remedy that helps and keeps durability, or else the first that helps.
+    /// `result` gives the result of a run under any settings.
+    pub fn choose(
+        current: &Settings,
+        remedies: &[Remedy],
+        result: impl Fn(&Settings) -> Option<Assessment>,
+    ) -> Prevention {
+        let Some(now) = result(current) else { return Prevention::Pending };
+        let Some(harm) = harm_to_prevent(&now) else { return Prevention::None(Vec::new()) };
+        let (mut helpful, mut reducing, mut in_vain) = (Vec::new(), None, Vec::new());
+        for remedy in remedies {
+            let Some(other) = result(&remedy.settings) else { return Prevention::Pending };
+            let comparison = Comparison::new(&now, &other);
+            // The comparison decides whether a run that still waits for its leader has avoided a loss.
+            let avoids = if harm == Measure::Lost {
+                !other.harms_records()
+            } else {
+                helps(harm, &now, &other)
+            };
+            if avoids && is_gain(harm, &comparison) {
+                helpful.push((*remedy, comparison));
+            } else if reduces(&comparison) && !remedy.weakens_durability() {
+                reducing = reducing.or(Some(remedy.settings));
+            } else if comparison.not_comparable.is_none() && !in_vain.contains(&remedy.setting) {
+                in_vain.push(remedy.setting);
+            }
+        }
+        match helpful.into_iter().min_by_key(|(remedy, _)| remedy.weakens_durability()) {
+            Some((remedy, comparison)) => Prevention::Found(remedy, Box::new(comparison)),
+            None => reducing.map_or(Prevention::None(in_vain), Prevention::Reduced),
+        }
+    }
+
+    /// What the change gains, and what it costs in this failure and in others.
+    #[must_use]
+    pub fn lines(
+        &self,
+        run: &Timeline,
+        current: &Settings,
+        cause: &Cause,
+        lang: Lang,
+    ) -> [ResultLine; 2] {
+        let name = |settings| differing_settings(run.model(), current, settings, lang);
+        let line = |lead, text| ResultLine::new(Severity::Unknown, lead, text);
+        let others = not_replayed(run, cause).join(", ");
+        let others =
+            line(if others.is_empty() { String::new() } else { words::not_replayed(lang) }, others);
+        let (remedy, comparison) = match self {
+            Prevention::Pending => {
+                return [words::replaying(lang), String::new()]
+                    .map(|lead| line(lead, String::new()));
+            }
+            Prevention::Reduced(settings) => {
+                return [line(words::only_reduces(lang), name(settings)), others];
+            }
+            Prevention::None(tried) if tried.is_empty() => {
+                return [line(words::nothing_to_replay(lang), String::new()), others];
+            }
+            Prevention::None(tried) => {
+                return [line(words::no_remedy(lang), names(tried, lang)), others];
+            }
+            Prevention::Found(remedy, comparison) => (remedy, comparison),
+        };
+        let name = name(&remedy.settings);
+        let [gain, _] = comparison.lines(Details::default(), Length::Short, lang);
+        let [_, mut cost] = comparison.lines(Details::default(), Length::Full, lang);
+        if let Some(drawback) = remedy.drawback {
+            cost.text = format!("{}. {}", cost.text, drawback.text(lang));
+        }
+        if remedy.weakens_durability() {
+            return [
+                ResultLine::new(Severity::Outage, words::with_weaker(lang, name), gain.text),
+                cost,
+            ];
+        }
+        [ResultLine::new(Severity::Good, words::with_remedy(lang, name), gain.text), cost]
+    }
+}
+
+fn names(settings: &[Setting], lang: Lang) -> String {
+    let name = |setting: &Setting| {
+        if setting.is_of_version() { words::release(lang) } else { setting.row().name.to_owned() }
+    };
+    Vec::from_iter(settings.iter().map(name)).join(", ")
+}
+
+/// Whether the second run has less of the first run's worst harm, and harms no further record.
+fn reduces(comparison: &Comparison) -> bool {
+    let harms_records = |cost: &Measure| comparison.now.harm(*cost) == Some(Harm::Records);
+    comparison.before.worst_harm().is_some_and(|harm| comparison.gains().contains(&harm))
+        && !comparison.drawbacks().iter().any(harms_records)
+}
+
+/// The worst harm. `Lost` stands for any harm to records, and an outage for the traffic that fails in it.
+pub(crate) fn harm_to_prevent(run: &Assessment) -> Option<Measure> {
+    if run.harms_records() {
+        return Some(Measure::Lost);
+    }
+    match run.worst_harm()? {
+        harm @ (Measure::Rejected | Measure::Unknown) if run.is_live => {
+            main_outage(run).or(Some(harm))
+        }
+        harm => Some(harm),
+    }
+}

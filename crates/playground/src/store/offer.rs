@@ -1,0 +1,136 @@
+//! What a result offers next.
+
+use highwater_scenario::Settings;
+use highwater_scenario::link::Link;
+
+use super::Store;
+use crate::comparison::{FailureScenario, baseline};
+use crate::contrast::Contrast;
+use crate::prevention::Prevention;
+use crate::steps::Step;
+
+/// What a result suggests doing next.
+pub enum Offer<'a> {
+    /// Another position of the controls.
+    Step(Step),
+    /// A failure in which the last change matters more.
+    Failure(&'a FailureScenario),
+    /// The question which change would have prevented the harm.
+    Prevention,
+    /// The run under these settings, with their name: that change, or the other side of the scenario's contrast.
+    Settings(Box<Settings>, String),
+    /// The running cluster.
+    BreakIt,
+    /// The same failover with `sync.group.offsets.enabled`.
+    SyncedOffsets,
+}
+
+impl Store {
+    /// The next step after the result.
+    #[must_use]
+    pub fn offer(&self) -> Offer<'_> {
+        let shown = self.shown_step();
+        if self.wants_advice {
+            Offer::BreakIt
+        } else if self.runs.now.pair().is_some_and(|it| {
+            it.has_failed_over()
+                && it.source.partitions().any(|id| it.checkpoint(id).is_some())
+                && !it.config().settings.syncs_group_offsets
+        }) {
+            Offer::SyncedOffsets
+        } else if let Some(prevention) = self.prevention() {
+            match prevention {
+                Prevention::Pending => Offer::Prevention,
+                Prevention::Found(remedy, _) => self.offer_settings(remedy.settings),
+                Prevention::Reduced(settings) => self.offer_settings(settings),
+                Prevention::None(_) => Offer::BreakIt,
+            }
+        } else if self.can_ask_for_prevention() {
+            Offer::Prevention
+        } else if let Some(other_side) = self.other_side() {
+            other_side
+        } else if self.derived.assessment.outcome.has_failed_over()
+            || self.result().is_some_and(|result| result.cause.is_about_group())
+            || !self.runs.now.is_live()
+        {
+            Offer::BreakIt
+        } else if shown.is_none()
+            && !self.has_earlier_change()
+            && let Some(clearer) = self.clearer_failure()
+        {
+            Offer::Failure(clearer)
+        } else if self.derived.failure.is_none() {
+            Offer::BreakIt
+        } else {
+            // A link can have the settings of a step without its second run.
+            let next = self.step_of_settings().map(Step::next);
+            Offer::Step(next.unwrap_or_else(|| self.first_step()))
+        }
+    }
+
+    fn offer_settings(&self, settings: Settings) -> Offer<'_> {
+        Offer::Settings(Box::new(settings), self.name_of_change(&settings))
+    }
+
+    /// The side of the scenario's contrast that a single run does not show.
+    fn other_side(&self) -> Option<Offer<'_>> {
+        if self.before_run().is_some() {
+            return None;
+        }
+        let side = self.contrast()?.sides.into_iter().rfind(|side| !side.is_shown)?;
+        Some(self.offer_settings(side.settings))
+    }
+
+    /// The switch of a scenario with a `contrast`.
+    #[must_use]
+    pub fn contrast(&self) -> Option<Contrast> {
+        Contrast::of(&self.runs.now, &self.choices.settings)
+    }
+
+    fn first_step(&self) -> Step {
+        let step = Step::first(self.derived.failure, self.last_set);
+        if step.is_answered_by(self.derived.failure, &self.dial_settings()) {
+            step.next()
+        } else {
+            step
+        }
+    }
+
+    /// Whether the runs differ by more than the last change, which would get the blame for a difference in another failure.
+    fn has_earlier_change(&self) -> bool {
+        let Some((before, last)) = self.before_settings().zip(self.last_set) else { return false };
+        let others = |it: &Settings| it.filter(|setting, _| setting != last);
+        !last.is_of_version()
+            && !self.choices.scenario.plays_alike(&others(&before), &others(&self.choices.settings))
+    }
+
+    /// The step that the runs show, however the user got there.
+    #[must_use]
+    pub fn shown_step(&self) -> Option<Step> {
+        if self.wants_advice {
+            Some(Step::WhatToSet)
+        } else {
+            self.before_run().and(self.step_of_settings())
+        }
+    }
+
+    fn step_of_settings(&self) -> Option<Step> {
+        Step::showing(self.failure_named(self.derived.failure?)?, &self.dial_settings())
+    }
+
+    pub(super) fn take_step(&mut self, step: Step) {
+        let present = self.chosen_settings();
+        self.open_failure_beside(step.failure(), step.settings(&present), Some(baseline(&present)));
+        if step == Step::WhatToSet {
+            self.wants_advice = true;
+            self.go_to_result();
+        }
+    }
+
+    /// Restores the last step, which has the runs of the first screen. Any other step follows from its runs.
+    pub(super) fn resume_step(&mut self, link: &Link) {
+        self.wants_advice = link.step == Some(Step::WhatToSet.number())
+            && self.before_run().is_none()
+            && self.derived.failure == Some(Step::WhatToSet.failure());
+    }
+}
