@@ -40,7 +40,7 @@ export const svgUrl = (svg: string): string => `data:image/svg+xml;charset=utf-8
 
 /** A figure with its poster. Without JavaScript, its captions follow. */
 export function figureWithPoster(text: string, attributes: Attributes, { svg, captions }: { svg: string; captions: string[] }): string {
-  const poster = startTag("img", { src: svgUrl(svg), alt: captions[Number(attributes.scene ?? 1) - 1], width: "768", height: "430" });
+  const poster = startTag("img", { src: svgUrl(svg), alt: captions[Number(attributes.moment ?? attributes.scene ?? 1) - 1], width: "768", height: "430" });
   const list = tag("ol", {}, captions.map((caption) => tag("li", {}, escapeHtml(caption))).join(""));
   return tag("highwater-figure", { ...attributes, "data-source": encodeURIComponent(text) }, poster) + tag("noscript", {}, list);
 }

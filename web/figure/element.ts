@@ -249,7 +249,7 @@ export class FigureElement extends HTMLElement implements HighwaterFigure {
 
   /** Shows a library scenario's first scene while the module loads, unless the figure will open with another one. */
   private showPoster(src: string): void {
-    const isCustomized = ["scene", "side", "settings", "before"].some((name) => this.hasAttribute(name));
+    const isCustomized = ["scene", "moment", "side", "settings", "before"].some((name) => this.hasAttribute(name));
     if (isCustomized || this.childElementCount > 0 || hasInlineModule() || !this.loading) return;
     const poster = element("img", { src, alt: "" });
     poster.style.colorScheme = isDark(this) ? "dark" : "light";
@@ -267,7 +267,8 @@ export class FigureElement extends HTMLElement implements HighwaterFigure {
   private open(source: Source): void {
     // Vue treats `controls` as a boolean attribute and drops its value.
     const controls = this.getAttribute("controls") ?? this.getAttribute("data-controls") ?? source.controls ?? null;
-    const player = Player.open(source.text, this.getAttribute("settings") ?? "", controls, source.lang);
+    const [scene, moment] = [this.getAttribute("scene"), this.getAttribute("moment")];
+    const player = Player.open(source.text, this.getAttribute("settings") ?? "", controls, source.lang, Boolean(scene) && !moment);
     if (this.hasAttribute("side")) player.choose(Number(this.getAttribute("side")) - 1);
     player.compare(this.getAttribute("before"));
     const playback = new Playback(this, player, source, this.fullScreen);
@@ -276,7 +277,7 @@ export class FigureElement extends HTMLElement implements HighwaterFigure {
     this.playback = playback;
     this.resize();
     this.frame.replaceChildren(...playback.view.children);
-    playback.go(Number(this.getAttribute("scene")));
+    playback.go(Number(moment ?? scene));
     if (hadFocus) playback.view.focus();
   }
 

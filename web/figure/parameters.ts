@@ -7,7 +7,7 @@ import { element } from "./dom.ts";
 import type { HighwaterFigure } from "./figure.d.ts";
 import { MESSAGES } from "./messages.ts";
 
-const ATTRIBUTES = ["scenario", "settings", "before", "controls", "side", "scene", "lang", "theme"];
+const ATTRIBUTES = ["scenario", "settings", "before", "controls", "side", "scene", "moment", "lang", "theme"];
 
 export const parameters = new Map([...new URLSearchParams(location.search), ...new URLSearchParams(location.hash.slice(1))]);
 

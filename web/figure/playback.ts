@@ -3,6 +3,7 @@
 import type { Outline, Player, Question } from "wasm:player";
 
 import { withCode } from "../share/text.ts";
+import { causePanel } from "./cause.ts";
 import { button, element } from "./dom.ts";
 import type { FigureState } from "./figure.d.ts";
 import type { FullScreen } from "./full-screen.ts";
@@ -112,9 +113,11 @@ export class Playback {
   /** Without a result to go to, the moment stays the same. */
   private reload(): void {
     const { result } = this.outline;
+    const wasAtResult = result?.scene === this.scene;
     const scene = result && result.scene <= this.scene ? this.scene - 1 : this.scene;
     this.outline = this.player.outline();
-    this.scene = this.outline.result?.scene ?? clamp(scene, 0, this.outline.scenes.length - 1);
+    const nextResult = wasAtResult || this.outline.before !== undefined ? this.outline.result : undefined;
+    this.scene = nextResult?.scene ?? clamp(scene, 0, this.outline.scenes.length - 1);
   }
 
   /** Ends any animation and shows the current scene. `compared` marks what differs from the other side. */
@@ -133,7 +136,8 @@ export class Playback {
     const { result } = this.outline;
     if (result?.scene === this.scene) {
       const lines = result.lines.map(({ tone, lead, text }) => element("span", { class: "result" }, element("b", { class: tone }, lead), ` ${text} `));
-      lines[1].append(button(result.why, () => this.showCause(result.cause)), " ");
+      const { cause } = result;
+      if (cause) lines[1].append(button(cause.open, () => this.view.openPanel(causePanel(cause, this.player, this.view, this.picture.root.clientWidth))), " ");
       const site = siteUrl();
       if (result.example && site) {
         const { lang } = this.source;
@@ -143,12 +147,6 @@ export class Playback {
     }
     const { lead, rest } = this.outline.scenes[this.scene];
     this.view.setCaption(...prefix, element("b", {}, ...withCode(lead)), ...withCode(rest));
-  }
-
-  /** The cause takes the place of the result, since a figure's height is fixed. */
-  private showCause(cause: string): void {
-    const back = button(FIGURE_LABELS[this.source.lang].FigureBack, () => this.showCaption());
-    this.view.setCaption(element("span", { class: "result" }, `${cause} `, back));
   }
 
   private async advance(): Promise<void> {

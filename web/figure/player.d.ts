@@ -5,10 +5,19 @@ declare module "wasm:player" {
     sides: string[];
     side: number;
     scenes: Scene[];
+    /** The attribute that names one of these scenes. */
+    counter: "scene" | "moment";
     settings: string;
     before?: string;
     controls: ControlValue[];
-    result?: { scene: number; lines: { tone: string; lead: string; text: string }[]; why: string; cause: string; example?: { label: string; fragment: string } };
+    result?: { scene: number; lines: { tone: string; lead: string; text: string }[]; cause?: Cause; example?: { label: string; fragment: string } };
+  }
+
+  export interface Cause {
+    sentence: string;
+    /** The labels of the buttons that show the cause and close it. */
+    open: string;
+    close: string;
   }
 
   export interface ControlValue {
@@ -59,7 +68,7 @@ declare module "wasm:player" {
 
   export class Player {
     /** @throws {OpenError} */
-    static open(text: string, settings: string, controls: string | null, lang: string): Player;
+    static open(text: string, settings: string, controls: string | null, lang: string, byEvents: boolean): Player;
     free(): void;
     outline(): Outline;
     reconfigure(setting: string): string | undefined;
@@ -72,6 +81,7 @@ declare module "wasm:player" {
     picture(scene: number, step: number, width: number, height: number, compared: boolean): string;
     movements(scene: number, step: number, width: number, height: number): { svg: string; x: number; y: number }[];
     explain(scene: number, mark: string, isBefore: boolean): { sentences: string[]; rule: string } | undefined;
+    causeDiagrams(width: number): { heading?: string; svg: string }[];
     question(scene: number): Question | undefined;
     judge(scene: number, choice: number): { correct: boolean; text: string } | undefined;
     sequence(): string;

@@ -14,7 +14,7 @@ export interface OpenFigure {
 export function openFigure(subject: Subject, text: string, loaded?: typeof Player): OpenFigure {
   if (subject.kind === "figure") return { player: subject.player, scene: subject.scene };
   if (!loaded) throw new Error("the player is not loaded");
-  const player = loaded.open(text, subject.settings, "", subject.lang);
+  const player = loaded.open(text, subject.settings, "", subject.lang, false);
   player.compare(subject.before);
   const distances = player.outline().scenes.map((_, scene) => Math.abs(Number(new URLSearchParams(player.query(scene)).get("at")) - subject.position));
   return { player, scene: distances.lastIndexOf(Math.min(...distances)) };
@@ -22,6 +22,6 @@ export function openFigure(subject: Subject, text: string, loaded?: typeof Playe
 
 /** Both sides of its switch at their result, unless it shows two runs already. The caller frees the player. */
 export function openBothSides(figure: OpenFigure): OpenFigure | undefined {
-  const player = figure.player.outline().result ? undefined : figure.player.withBothSides();
+  const player = figure.player.outline().before === undefined ? figure.player.withBothSides() : undefined;
   return player && { player, scene: player.outline().result?.scene ?? 0 };
 }

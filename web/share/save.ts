@@ -21,7 +21,7 @@ export const htmlName = (text: string): string => `${fileStem(text)}.html`;
 async function render(options: Options): Promise<Blob> {
   const { subject: { lang, title }, player, scene, atMoment, text, page, site } = options;
   const captions = player.outline().scenes.map(({ lead, rest }) => lead + rest);
-  const body = figureWithPoster(text, figureState(options, scene), { svg: player.still(atMoment ? scene : 0, "auto"), captions });
+  const body = figureWithPoster(text, figureState(options, options), { svg: player.still(atMoment ? scene : 0, "auto"), captions });
   return new Blob([singleFile({ lang, title, body, site, runtime: await loadRuntime(page.base) })], { type: "text/html" });
 }
 

@@ -2,6 +2,7 @@
 
 import { type Attributes, escapeHtml, present, tag } from "../export/markup.ts";
 import { withLength } from "./length.ts";
+import type { OpenFigure } from "./player.ts";
 import type { SharedRun, Subject } from "./subject.ts";
 
 export interface Choices {
@@ -29,10 +30,11 @@ const markdownUrl = (url: string) => url.replaceAll("(", "%28").replaceAll(")", 
 const script = (src: string) => `<script src="${escapeHtml(src)}" defer></script>`;
 
 /** The attributes of the subject as a figure. An empty `controls` or `before` is not the same as none. */
-export function figureState({ subject, atMoment, controls }: Choices, scene = subject.kind === "figure" ? subject.scene : 0): Attributes {
+export function figureState({ subject, atMoment, controls }: Choices, figure: OpenFigure | undefined = subject.kind === "figure" ? subject : undefined): Attributes {
   const { lang, settings, before } = subject;
   const side = subject.kind === "figure" ? String(subject.side + 1) : undefined;
-  return { controls, before, lang, side, scene: atMoment && scene > 0 ? String(scene + 1) : undefined, settings: settings || undefined };
+  const scene = figure && atMoment && figure.scene > 0 ? { [figure.player.outline().counter]: String(figure.scene + 1) } : {};
+  return { controls, before, lang, side, ...scene, settings: settings || undefined };
 }
 
 const fragmentOf = (run: SharedRun, atMoment: boolean) => (atMoment ? run.fragment : run.startFragment);

@@ -114,6 +114,21 @@ test("the link below a library figure carries the reader's choice", async (t) =>
   await page.getByTestId("power-g8").waitFor();
 });
 
+test("two racks are compared with three, also after a reload", async (t) => {
+  const { page } = await open(t, PHONE);
+  await reader.shape(page, { "sites-two": true });
+  await reader.fail(page, "zone-power-cut");
+  await reader.shape(page, { "sites-three": true });
+  await page.waitForURL(/before-cluster=/);
+  for (const step of [() => {}, () => page.reload()]) {
+    await step();
+    await shows(page, "before-heading", "2 racks");
+    await shows(page, "heading", "3 racks");
+    await shows(page, "result", "Gain: a shorter write outage");
+    await shows(page, "before-sentence", "no majority");
+  }
+});
+
 test("a failure on a large cluster opens one partition, and the play controls stay on the screen", async (t) => {
   const { page } = await open(t);
   await reader.shape(page, { brokers: 6, partitions: 6, consumers: 4, "sites-three": true });

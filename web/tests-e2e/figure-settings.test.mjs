@@ -38,6 +38,19 @@ test("a failed expectation is reported with what was found", async (t) => {
   assert.match(await page.locator(".notice.warning").innerText(), /6.*leader = 2.*leader = 0/);
 });
 
+test("a text without captions ends with its result and its cause, and `scene` keeps the scenes of its events", async (t) => {
+  const text = `${HEADER}traffic 1/s\nwait 3s\nstop 2 crash\nwait 15s\nstop 1 crash\nwait 1min\n`;
+  const page = await openFigure(t, { text, moment: "99" }, { width: 390, height: 560 });
+  assert.match(await page.locator(".say").innerText(), /Writes: they stop/);
+  await page.getByRole("button", { name: "Why?", exact: true }).click();
+  assert.match(await page.locator(".cause p").innerText(), /only 1 in sync/);
+  assert.match(await page.locator(".cause svg").textContent(), /rejected/);
+
+  const released = await scenes(await openFigure(t, { text, scene: "2" }));
+  assert.equal(released[1].text, "Broker 2 crashed.");
+  assert.ok(released.every((scene) => !scene.text.startsWith("Records:")));
+});
+
 test("a library figure plays to its end with another minimum", async (t) => {
   const page = await openFigure(t, { scenario: "wait-or-lose", settings: "min=2", side: "2" });
   const all = await scenes(page);
@@ -97,7 +110,11 @@ test("a page has the sliders that matter, which show two runs, and the playgroun
   assert.match(lines[1], /Cost: 1 acknowledged record is lost/);
   await assertAccessible(page, "two runs");
   await page.getByRole("button", { name: "Why?", exact: true }).click();
-  assert.match(await page.locator(".say").innerText(), /sent m2 again; with acks=1, the leader acknowledged m2 before any follower/);
+  assert.match(await page.locator(".cause p").innerText(), /sent m2 again; with acks=1, the leader acknowledged m2 before any follower/);
+  assert.deepEqual(await page.locator(".cause h4").allInnerTexts(), ["acks=all", "acks=1"]);
+  assert.match(await page.locator(".cause svg").last().textContent(), /m2 is lost/);
+  await assertAccessible(page, "the cause");
+  await page.getByRole("button", { name: "Back to the picture" }).click();
 
   const playground = await page.locator(".highwater-try-it").getAttribute("href");
   await page.getByRole("button", { name: "Close" }).press("Enter");

@@ -36,7 +36,7 @@ export class Preview {
     this.loaded = Promise.all(this.figures.map((figure, index) => {
       const side = figure.state?.side ?? index;
       figure.setAttribute("side", String(side + 1));
-      figure.setAttribute("scene", String(this.sceneAt(side, line)));
+      figure.setAttribute("moment", String(this.sceneAt(side, line)));
       return figure.play(text);
     }));
   }

@@ -48,7 +48,7 @@ impl Assumption {
 
     /// Whether the gain or the cost below a picture can depend on the assumption. A late report only lengthens an outage,
     /// which is not mentioned beside a loss.
-    pub(crate) fn affects(&self, comparison: &Comparison) -> bool {
+    fn affects(&self, comparison: &Comparison) -> bool {
         let is_about_loss = comparison.drawbacks().contains(&Measure::Lost)
             && comparison
                 .gains()
@@ -115,7 +115,16 @@ pub fn below_caption(run: &Timeline, lang: Lang) -> Option<String> {
     as_paragraph(&assumptions, lang)
 }
 
-pub(crate) fn as_paragraph(assumptions: &[Assumption], lang: Lang) -> Option<String> {
+/// The assumptions of a run that its comparison with another run can depend on.
+#[doc(hidden)]
+#[must_use]
+pub fn below_comparison(run: &Timeline, comparison: &Comparison, lang: Lang) -> Option<String> {
+    let mut assumptions = Assumption::of(run);
+    assumptions.retain(|assumption| assumption.affects(comparison));
+    as_paragraph(&assumptions, lang)
+}
+
+fn as_paragraph(assumptions: &[Assumption], lang: Lang) -> Option<String> {
     let texts = Vec::from_iter(assumptions.iter().map(|assumption| assumption.text(lang)));
     (!texts.is_empty()).then(|| texts.join(" "))
 }

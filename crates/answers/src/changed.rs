@@ -1,5 +1,6 @@
 //! What a change of settings did: a headline, and the differences in detail.
 
+mod cluster;
 mod settings;
 
 use std::rc::Rc;
@@ -31,6 +32,8 @@ const DETAILS_MAX: usize = 5;
 #[derive(Debug)]
 pub struct Change {
     pub comparison: Comparison,
+    /// The scenario of the run before, which can have another cluster.
+    scenario_before: Rc<Scenario>,
     scenario: Rc<Scenario>,
     before: Settings,
     now: Settings,
@@ -44,6 +47,7 @@ impl Change {
     pub fn new(before: &Timeline, now: &Timeline) -> Change {
         Change {
             comparison: Comparison::of_runs(before, now),
+            scenario_before: Rc::clone(before.model()),
             scenario: Rc::clone(now.model()),
             before: *before.settings(),
             now: *now.settings(),
@@ -56,7 +60,11 @@ impl Change {
     /// Which settings differ, with every gain and cost.
     #[must_use]
     pub fn headline(&self, lang: Lang) -> String {
-        let settings = differing_settings(&self.scenario, &self.before, &self.now, lang);
+        let settings = settings::long_settings(
+            (&self.scenario_before, &self.before),
+            (&self.scenario, &self.now),
+            lang,
+        );
         words::with_settings(lang, settings, self.comparison.sentences(lang))
     }
 
@@ -65,9 +73,12 @@ impl Change {
     pub fn settings(&self, lang: Lang) -> [String; 2] {
         let before = self.before.with_acks(Some(self.comparison.before.setup.acks));
         let now = self.now.with_acks(Some(self.comparison.now.setup.acks));
-        let [before, now] = [(&before, &self.mixed[0]), (&now, &self.mixed[1])];
+        let [before, now] = [
+            ((&*self.scenario_before, &before), &self.mixed[0]),
+            ((&*self.scenario, &now), &self.mixed[1]),
+        ];
         [(now, before), (before, now)]
-            .map(|(other, own)| settings::short_settings(&self.scenario, other, own, lang))
+            .map(|(other, own)| settings::short_settings(other, own, lang))
     }
 
     /// How the last states differ, the most important difference first.

@@ -11,8 +11,6 @@ use highwater_protocol::produce::Acks;
 use highwater_scenario::model::Scenario;
 use highwater_scenario::{RunOutcome, Settings, Timeline};
 
-use crate::assumptions::Assumption;
-use crate::comparison::Comparison;
 use crate::{assumptions, narration, notices};
 
 /// The settings of a scenario that its release ignores.
@@ -91,18 +89,15 @@ pub fn slow_mirror(run: &Timeline, lang: Lang) -> Option<String> {
 /// The remarks on a run with this outcome.
 #[must_use]
 pub fn of_run(run: &Timeline, outcome: &RunOutcome, lang: Lang) -> Vec<String> {
-    beside_result(run, outcome, None, lang)
+    let mut remarks = of_settings(run, outcome, lang);
+    remarks.extend(slow_mirror(run, lang).into_iter().chain(assumptions::paragraph(run, lang)));
+    remarks
 }
 
-/// The remarks on a run below its picture, where a comparison can stand in place of its outcome.
+/// What the release, the client and the disks have done to a run with this outcome.
 #[doc(hidden)]
 #[must_use]
-pub fn beside_result(
-    run: &Timeline,
-    outcome: &RunOutcome,
-    comparison: Option<&Comparison>,
-    lang: Lang,
-) -> Vec<String> {
+pub fn of_settings(run: &Timeline, outcome: &RunOutcome, lang: Lang) -> Vec<String> {
     let (scenario, settings) = (run.model(), run.settings());
     let client = scenario.effective_settings(settings).client();
     let limited = client.and_then(|client| Some((client.name(), client.defaults().retries?)));
@@ -127,10 +122,6 @@ pub fn beside_result(
             }
         }
     }
-    remarks.extend(slow_mirror(run, lang));
-    let mut assumed = Assumption::of(run);
-    assumed.retain(|assumption| comparison.is_none_or(|comparison| assumption.affects(comparison)));
-    remarks.extend(assumptions::as_paragraph(&assumed, lang));
     remarks
 }
 

@@ -72,7 +72,7 @@ fn a_comparison_that_only_states_a_loss_does_not_depend_on_the_report() {
     let run = play("kafka=4.4&rf=1&min=1");
     for (before, count) in [("kafka=4.4", 0), ("kafka=3.6&rf=1&min=1", 1)] {
         let comparison = Comparison::of_runs(&play(before), &run);
-        let shown = remarks::beside_result(&run, &run.outcome(), Some(&comparison), Lang::En);
-        assert_eq!(shown.len(), count, "{before}: {shown:?}");
+        let shown = highwater_answers::assumptions::below_comparison(&run, &comparison, Lang::En);
+        assert_eq!(shown.iter().count(), count, "{before}: {shown:?}");
     }
 }

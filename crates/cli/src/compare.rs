@@ -5,7 +5,7 @@ use highwater_answers::compare::{column_name, furthest};
 use highwater_answers::{Question, assumptions};
 use highwater_phrase::{Lang, decisions};
 use highwater_scenario::{Settings, Timeline};
-use highwater_storyboard::Storyboard;
+use highwater_storyboard::{Remark, Storyboard};
 
 use crate::ask::{MomentArgs, parse_question};
 use crate::outcome::CommandResult;
@@ -76,5 +76,10 @@ fn beside_first(storyboard: &Storyboard, lang: Lang) -> Vec<String> {
         lines.push(storyboard.result_sentence(lang));
     }
     lines.extend(storyboard.cause_sentence(lang).map(|cause| decisions::cause(lang, cause)));
+    lines.extend(storyboard.remarks(
+        &[Remark::OffsetsTopic],
+        &storyboard.assessment().outcome,
+        lang,
+    ));
     lines
 }

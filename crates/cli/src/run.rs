@@ -3,13 +3,13 @@
 use std::fmt::Write;
 
 use highwater_answers::comparison::Example;
-use highwater_answers::{assumptions, exhaustion, notices, remarks};
+use highwater_answers::notices;
 use highwater_engine::Cluster;
 use highwater_phrase::assessment::example_command;
 use highwater_phrase::{Label, Lang, caption, cli, decisions, tell};
 use highwater_protocol::KafkaVersion;
-use highwater_scenario::{Fit, Held, Timeline};
-use highwater_storyboard::Storyboard;
+use highwater_scenario::{Fit, Held, ScriptEnd, Timeline};
+use highwater_storyboard::{Remark, Storyboard};
 
 use crate::args::{LangArgs, ScenarioArgs};
 use crate::outcome::{CommandResult, Exit};
@@ -79,18 +79,6 @@ fn told(timeline: &Timeline, args: &RunArgs, failed: &[(u32, String)]) -> String
     {
         let _ = writeln!(text, "{}", decisions::cause(lang, cause));
     }
-    // A limit that ends the script is among its errors.
-    let limit = exhaustion::explain(timeline, lang)
-        .filter(|_| *timeline.script_end() == highwater_scenario::ScriptEnd::Finished);
-    let slowdown = notices::slowdown_cause(timeline, lang);
-    for remark in notices::metadata_race(timeline, lang)
-        .into_iter()
-        .chain(slowdown)
-        .chain(remarks::endless_copy(timeline, lang))
-        .chain(limit)
-    {
-        let _ = writeln!(text, "{remark}");
-    }
     if let Some(change) = compared.as_ref().and_then(Storyboard::change) {
         let _ = writeln!(text, "{}", change.headline(lang));
         if let Some(cause) = changed_cause {
@@ -100,17 +88,13 @@ fn told(timeline: &Timeline, args: &RunArgs, failed: &[(u32, String)]) -> String
             let _ = writeln!(text, "{}", example_command(lang, command(&example)));
         }
     }
-    if *timeline.settings() != own || kafka.release().is_some() {
-        for remark in remarks::of_run(timeline, &assessment.outcome, lang) {
-            let _ = writeln!(text, "{remark}");
-        }
-    } else {
-        for remark in remarks::slow_mirror(timeline, lang)
-            .into_iter()
-            .chain(assumptions::paragraph(timeline, lang))
-        {
-            let _ = writeln!(text, "{remark}");
-        }
+    // A limit that ends the script is among its errors.
+    let is_finished = *timeline.script_end() == ScriptEnd::Finished;
+    let kinds = Vec::from_iter(
+        Remark::ALL.into_iter().filter(|kind| is_finished || *kind != Remark::Limit),
+    );
+    for remark in storyboard.remarks(&kinds, &assessment.outcome, lang) {
+        let _ = writeln!(text, "{remark}");
     }
     if timeline.fit() != Fit::Changed {
         let _ = writeln!(text, "{}", counts(timeline, lang));

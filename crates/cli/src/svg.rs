@@ -7,7 +7,7 @@ use std::path::Path;
 use std::time::{Duration, Instant};
 
 use highwater_args::{Generations, NameParser, SettingFlags, generations};
-use highwater_figure::{Figure, Film, FilmWriter, Layout, Palette, STYLE};
+use highwater_figure::{Division, Figure, Film, FilmWriter, Layout, Palette, STYLE};
 use highwater_phrase::Lang;
 use highwater_raster::{Fonts, Rasterizer};
 use highwater_scenario::Settings;
@@ -26,6 +26,9 @@ pub(crate) struct SvgArgs {
     #[arg(value_name = "SCENARIO")]
     source: String,
     /// Draw this scene, counted from 1
+    #[arg(long, value_name = "N", value_parser = number, group = "scenes")]
+    moment: Option<u32>,
+    /// The same, but a text without captions has a scene for each of its first events
     #[arg(long, value_name = "N", value_parser = number, group = "scenes")]
     scene: Option<u32>,
     /// Animate all scenes
@@ -80,7 +83,7 @@ pub(crate) fn svg(args: &SvgArgs) -> Result<CommandResult, CommandResult> {
     let done =
         |text| CommandResult { errors: versions(&figure, film.lang), ..CommandResult::fine(text) };
     let Some(path) = &args.output else {
-        return picture(&film, args.scene).map(done);
+        return picture(&film, args.moment.or(args.scene)).map(done);
     };
 
     let not_written = |error| CommandResult::not_written(format!("{path}: {error}"));
@@ -90,8 +93,10 @@ pub(crate) fn svg(args: &SvgArgs) -> Result<CommandResult, CommandResult> {
     };
     // The file is opened only when all of its content is there.
     let bytes = match format {
-        Format::Svg => picture(&film, args.scene)?.into_bytes(),
-        Format::Png => rasterizer(2).png(&picture(&film, args.scene)?).map_err(not_drawn)?,
+        Format::Svg => picture(&film, args.moment.or(args.scene))?.into_bytes(),
+        Format::Png => {
+            rasterizer(2).png(&picture(&film, args.moment.or(args.scene))?).map_err(not_drawn)?
+        }
         Format::Gif => {
             // A mistyped folder should not cost a whole render.
             fs::metadata(Path::new(path).with_file_name(".")).map_err(not_written)?;
@@ -141,7 +146,8 @@ fn figure(args: &SvgArgs) -> Result<Figure, CommandResult> {
     let settings = settings.with_generation(generation);
     source::kafka(&scenario, &settings)?;
     let settings = settings.without_defaults(&scenario);
-    let mut figure = Figure::new(scenario, settings);
+    let division = if args.scene.is_some() { Division::Events } else { Division::Moments };
+    let mut figure = Figure::divided(scenario, settings, division);
     if !args.both {
         return Ok(figure);
     }

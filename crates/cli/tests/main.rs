@@ -7,6 +7,7 @@ mod assessment;
 mod authoring;
 mod before;
 mod binary;
+mod causes;
 mod cli;
 mod compat;
 mod compat_aliases;

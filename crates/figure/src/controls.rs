@@ -27,7 +27,7 @@ impl Figure {
     pub fn change_settings(&mut self, changed: Settings, lang: Lang) -> Option<String> {
         let before = self.take()?.timeline();
         let settings = changed.over(before.settings()).without_defaults(&self.scenario);
-        let figure = Figure::new(Rc::clone(&self.scenario), settings);
+        let figure = Figure::divided(Rc::clone(&self.scenario), settings, self.division);
         let now = figure.take()?.timeline();
         let sentence = Change::new(before, now).headline(lang);
         *self = figure;
@@ -48,8 +48,11 @@ impl Figure {
         {
             settings = settings.with_acks(before.settings().acks());
         }
-        let mut figure =
-            Figure::new(Rc::clone(&self.scenario), settings.without_defaults(&self.scenario));
+        let mut figure = Figure::divided(
+            Rc::clone(&self.scenario),
+            settings.without_defaults(&self.scenario),
+            self.division,
+        );
         figure.compare_with(Some(*before.settings()));
         let now = figure.take()?.timeline();
         let needs_sentence = figure.comparison.is_none()
@@ -63,9 +66,9 @@ impl Figure {
     #[doc(hidden)]
     pub fn compare_with(&mut self, before: Option<Settings>) {
         let now = self.take().map(|it| *it.timeline().settings());
-        self.comparison = before
-            .zip(now)
-            .and_then(|(before, now)| ComparedTakes::new(&self.scenario, before, now));
+        self.comparison = before.zip(now).and_then(|(before, now)| {
+            ComparedTakes::new(&self.scenario, before, now, self.division)
+        });
     }
 
     /// The two runs, while there are two.
@@ -80,7 +83,7 @@ impl Figure {
     #[must_use]
     pub fn with_both_sides(&self) -> Option<Figure> {
         let [first, _] = &self.takes[..] else { return None };
-        let mut figure = Figure::new(Rc::clone(&self.scenario), self.settings);
+        let mut figure = Figure::divided(Rc::clone(&self.scenario), self.settings, self.division);
         figure.choose(1);
         figure.compare_with(Some(*first.timeline().settings()));
         figure.comparison.is_some().then_some(figure)

@@ -23,7 +23,7 @@ use highwater_scene::sketch::travel::Flight;
 use highwater_scene::svg;
 use highwater_storyboard::moments::reading_time;
 
-use crate::picture::to_svg;
+use crate::picture::{marking, to_svg};
 use crate::presentation::StyleSheet;
 use crate::{Figure, Take};
 use layout::Geometry;
@@ -173,6 +173,7 @@ impl FilmWriter<'_> {
     fn paragraphs(&self, take: &Take, scene: usize) -> Vec<String> {
         match self.figure.comparison() {
             Some(comparison) => comparison.paragraphs(scene, self.lang),
+            None if take.result_scene() == Some(scene) => take.result_paragraphs(self.lang),
             None => vec![take.text(scene, self.lang)],
         }
     }
@@ -284,7 +285,9 @@ impl FilmWriter<'_> {
                 comparison.picture((scene, beat), self.geometry.picture, false, self.lang)
             }
             None => {
-                to_svg(&take.diagram(&take.snapshot(scene, beat), self.geometry.picture, self.lang))
+                let snapshot = take.snapshot(scene, beat);
+                let diagram = take.diagram(&snapshot, self.geometry.picture, self.lang);
+                to_svg(&marking(diagram, take.reached_moment(scene, beat)))
             }
         });
         out.push_str("</g>");

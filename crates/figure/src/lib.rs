@@ -11,10 +11,12 @@ mod beat;
 mod comparison;
 mod compat;
 mod controls;
+mod division;
 mod film;
 mod picture;
 mod presentation;
 mod reason;
+mod result;
 mod sequence;
 mod sides;
 mod take;
@@ -26,19 +28,23 @@ pub use beat::Beat;
 pub use comparison::ComparedTakes;
 #[doc(hidden)]
 pub use controls::offered_values;
+#[doc(hidden)]
+pub use division::Division;
 pub use film::{Film, Frame, Palette, TooManySteps};
 #[doc(hidden)]
 pub use film::{FilmWriter, Layout};
 #[doc(hidden)]
 pub use presentation::without_unused_rules;
 pub use reason::{Judgement, Reason, Riddle};
+#[doc(hidden)]
+pub use result::CauseDiagram;
 pub use take::{Shot, Take};
 #[doc(hidden)]
 pub use warnings::Warning;
 
 use std::rc::Rc;
 
-use highwater_answers::assumptions;
+use highwater_answers::notices;
 use highwater_phrase::Lang;
 use highwater_protocol::KafkaVersion;
 use highwater_protocol::version::MetadataMode;
@@ -62,6 +68,7 @@ pub struct Figure {
     settings: Settings,
     /// Both as the released types, once a caller has asked for them.
     released: compat::Released,
+    division: Division,
     takes: Vec<Take>,
     /// Which one is shown.
     side: usize,
@@ -81,9 +88,16 @@ impl Figure {
     /// Plays a scenario under what it compares.
     #[must_use]
     pub fn new(scenario: Rc<Scenario>, settings: Settings) -> Figure {
+        Figure::divided(scenario, settings, Division::Events)
+    }
+
+    /// The same, with a choice of the scenes for a text without captions.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn divided(scenario: Rc<Scenario>, settings: Settings, division: Division) -> Figure {
         let sides = sides::of(&scenario, &settings);
         let play = |side: &Side| {
-            let mut take = Take::play(&scenario, side.played)?;
+            let mut take = Take::play(&scenario, side.played, division)?;
             take.compare_with(side.written);
             Some(take)
         };
@@ -94,6 +108,7 @@ impl Figure {
             scenario,
             settings,
             released: Default::default(),
+            division,
             takes,
             side: own.unwrap_or(0),
             comparison: None,
@@ -109,13 +124,20 @@ impl Figure {
             .kafka()
             .release()
             .is_none()
-            .then(|| Figure::new(Rc::clone(&scenario), release));
+            .then(|| Figure::divided(Rc::clone(&scenario), release, Division::Moments));
         let sides = scenario.contrast().map_or(1, |sides| sides.len());
         figure
             .filter(|it| {
                 it.takes.iter().filter(|it| it.timeline().fit() != Fit::Changed).count() == sides
             })
-            .unwrap_or_else(|| Figure::new(scenario, Settings::NONE))
+            .unwrap_or_else(|| Figure::divided(scenario, Settings::NONE, Division::Moments))
+    }
+
+    /// Whether the scenes are other ones than a released `scene=N` counts.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn has_moments(&self) -> bool {
+        self.take().is_some_and(|take| self.division.uses_moments(take.timeline()))
     }
 
     /// The scenario.
@@ -180,6 +202,7 @@ impl Figure {
         let is_end = take.scenes().get(scene).is_none_or(|scene| scene.beats.len() <= beat + 1);
         let asked = if is_end { take.asked(scene, lang) } else { None };
         let diagram = take.diagram(&view, room, lang).highlight(asked).compare(other.as_deref());
+        let diagram = picture::marking(diagram, take.reached_moment(scene, beat));
         picture::with_patterns(&picture::to_svg(&diagram))
     }
 
@@ -210,13 +233,12 @@ impl Figure {
     #[doc(hidden)]
     #[must_use]
     pub fn warning(&self, scene: usize, lang: Lang) -> Option<String> {
-        let is_result = self.comparison.as_ref().is_some_and(|it| it.result_scene == scene);
         let take = self.take()?;
-        if is_result {
-            assumptions::paragraph(take.timeline(), lang)
-        } else {
-            take.warning(scene, lang)
+        if take.result_scene() != Some(scene) {
+            return take.warning(scene, lang);
         }
+        let errors = self.comparison.is_none().then(|| notices::errors(take.timeline(), lang));
+        errors.into_iter().flatten().next().or_else(|| self.result_remarks(lang))
     }
 
     /// Looks at every moment of every side once.

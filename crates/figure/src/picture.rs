@@ -6,6 +6,7 @@ use highwater_scene::diagram::{Added, Diagram, Omitted, PictureSize, Subject};
 use highwater_scene::model::Span;
 use highwater_scene::sketch::travel::Flight;
 use highwater_scene::{SceneSnapshot, svg};
+use highwater_storyboard::moments::RunMoment;
 
 use crate::Take;
 
@@ -17,8 +18,22 @@ impl Take {
         let timeline = self.timeline();
         let recent: Vec<_> =
             (before + 1..=position).flat_map(|at| timeline.events_at(at)).collect();
-        SceneSnapshot::of(&timeline.state_at(position), &recent)
-            .in_pair(&timeline.clusters_at(position), timeline.shown())
+        // The way to a result can be long, and its record old.
+        let moment = self.moment(scene).filter(|_| {
+            self.result_scene() != Some(scene) || self.reached_moment(scene, beat).is_some()
+        });
+        let around_record = moment
+            .and_then(|moment| self.storyboard.scene_around(moment, self.which, position, &recent));
+        around_record.unwrap_or_else(|| {
+            SceneSnapshot::of(&timeline.state_at(position), &recent)
+                .in_pair(&timeline.clusters_at(position), timeline.shown())
+        })
+    }
+
+    /// This run's part of a scene's moment, once a beat has reached it.
+    pub(crate) fn reached_moment(&self, scene: usize, beat: usize) -> Option<&RunMoment> {
+        let moment = self.moment(scene)?.of(self.which)?;
+        (self.positions(scene, beat).1 == moment.position).then_some(moment)
     }
 
     /// The diagram of a snapshot, with the nodes and offsets that the whole run is about.
@@ -42,6 +57,14 @@ impl Take {
             return Vec::new();
         };
         self.diagram(&self.snapshot(scene, beat), size, lang).flights(&step.travels)
+    }
+}
+
+/// A diagram that marks what a moment's sentence names.
+pub(crate) fn marking<'a>(diagram: Diagram<'a>, moment: Option<&'a RunMoment>) -> Diagram<'a> {
+    match moment {
+        Some(moment) => moment.mark_in(diagram),
+        None => diagram,
     }
 }
 

@@ -6,8 +6,8 @@ use highwater_answers::assessment::{Assessment, Details};
 use highwater_answers::changed::Change;
 use highwater_answers::{assumptions, narration, notices};
 use highwater_engine::event::{Event, Fact, HighWatermarkCause};
-use highwater_engine::{Category, EventId, Weight};
-use highwater_phrase::{Lang, Sentence, figure, tell};
+use highwater_engine::{Category, EventId};
+use highwater_phrase::{Lang, Sentence, figure};
 use highwater_protocol::sorting::SharedSort;
 use highwater_scenario::Settings;
 use highwater_scenario::concept::Concept;
@@ -16,18 +16,18 @@ use highwater_scenario::{Fit, ScriptEnd, Text, Timeline};
 use highwater_scene::diagram::Subject;
 use highwater_scene::model::Span;
 use highwater_scene::{Scene as View, View as Look, course};
-use highwater_storyboard::moments::script::notable_events;
-use highwater_storyboard::result::RunResult;
+use highwater_storyboard::moments::{Moment, Moments};
+use highwater_storyboard::{Storyboard, Which};
 
 use crate::beat::{Beat, Beats};
+use crate::division::{self, Division, Scenes};
 use crate::in_language;
-
-/// A script without texts has no more scenes than this.
-const UNTOLD_MAX: usize = 12;
 
 /// A script, played under some settings.
 pub struct Take {
-    timeline: Timeline,
+    pub(crate) storyboard: Rc<Storyboard>,
+    /// The storyboard's run that this take shows.
+    pub(crate) which: Which,
     scenes: Vec<Shot>,
     /// The offsets that the run is about.
     pub(crate) course: Span,
@@ -61,17 +61,40 @@ pub(crate) enum ShotText {
     Step,
     /// What the reader's settings changed.
     Outcome(Rc<Change>),
-    /// The gain and the cost, beside another run.
-    Result(Rc<RunResult>),
+    /// The sentence of the storyboard's moment with this index.
+    Moment(usize),
+    /// The storyboard's result.
+    Result,
+}
+
+impl ShotText {
+    pub(crate) fn moment<'a>(&self, moments: &'a Moments) -> Option<&'a Moment> {
+        match self {
+            ShotText::Moment(index) => moments.list.get(*index),
+            ShotText::Result => moments.list.last(),
+            _ => None,
+        }
+    }
 }
 
 impl Take {
     /// Plays a script; `None` for a scenario that was put together by hand and does not fit.
-    pub(crate) fn play(scenario: &Rc<Scenario>, settings: Settings) -> Option<Take> {
-        Timeline::run(Rc::clone(scenario), settings).ok().map(Timeline::for_display).map(Take::of)
+    pub(crate) fn play(
+        scenario: &Rc<Scenario>,
+        settings: Settings,
+        division: Division,
+    ) -> Option<Take> {
+        let run = Timeline::run(Rc::clone(scenario), settings).ok()?.for_display();
+        let storyboard = if division.uses_moments(&run) {
+            Storyboard::new(run, None)
+        } else {
+            Storyboard::unjudged(run)
+        };
+        Some(Take::of(Rc::new(storyboard), Which::Now, division))
     }
 
-    pub(crate) fn of(timeline: Timeline) -> Take {
+    pub(crate) fn of(storyboard: Rc<Storyboard>, which: Which, division: Division) -> Take {
+        let timeline = storyboard.run(which);
         let mut ends = course(timeline.last().config(), timeline.events());
         // Preloaded logs end somewhere too, even if nothing is ever appended to them.
         let start = View::tail(&timeline.state_at(0), &[]);
@@ -85,19 +108,24 @@ impl Take {
         ends.sort_shared();
         let to = ends.last().copied().unwrap_or(0);
         let from = ends.first().copied().unwrap_or(to).saturating_sub(1);
+        let moments = division.uses_moments(timeline).then(|| storyboard.moments()).flatten();
         let mut take = Take {
-            timeline,
+            storyboard: Rc::clone(&storyboard),
+            which,
             scenes: Vec::new(),
             course: Span { from, to: to.max(from + 1) },
             subject: Subject::default(),
             has_replica_details: false,
         };
-        take.cut();
+        match moments {
+            Some(moments) => take.set_scenes(division::by_moments(timeline, moments)),
+            None => take.divide_by_captions(),
+        }
         take
     }
 
     /// Divides the run into other scenes, given the position at which each ends.
-    pub(crate) fn set_scenes(&mut self, scenes: Vec<(usize, ShotText)>) {
+    pub(crate) fn set_scenes(&mut self, scenes: Scenes) {
         self.scenes.clear();
         for (position, said) in scenes {
             self.add(position, said);
@@ -107,15 +135,29 @@ impl Take {
     /// Shows each replica's own high watermark, and animates the responses that move it.
     pub(crate) fn show_replica_details(&mut self) {
         self.has_replica_details = true;
-        self.set_scenes(
-            self.scenes.iter().map(|shot| (shot.position, shot.said.clone())).collect(),
-        );
+        self.set_scenes(self.division());
+    }
+
+    pub(crate) fn division(&self) -> Scenes {
+        self.scenes.iter().map(|shot| (shot.position, shot.said.clone())).collect()
+    }
+
+    /// The storyboard's moment that a scene shows.
+    pub(crate) fn moment(&self, scene: usize) -> Option<&Moment> {
+        let text = &self.scenes.get(scene)?.said;
+        // The moments are computed only for a scene that needs them.
+        let is_moment = matches!(text, ShotText::Moment(_) | ShotText::Result);
+        text.moment(is_moment.then(|| self.storyboard.moments())??)
+    }
+
+    pub(crate) fn result_scene(&self) -> Option<usize> {
+        self.scenes.iter().position(|shot| matches!(shot.said, ShotText::Result))
     }
 
     /// The run.
     #[must_use]
     pub fn timeline(&self) -> &Timeline {
-        &self.timeline
+        self.storyboard.run(self.which)
     }
 
     /// Its scenes, in order; there is always one.
@@ -127,16 +169,17 @@ impl Take {
     /// Whether the script came to its end.
     #[must_use]
     pub fn is_whole(&self) -> bool {
-        *self.timeline.script_end() == ScriptEnd::Finished
+        *self.timeline().script_end() == ScriptEnd::Finished
     }
 
-    /// Ends a run under changed settings with what they changed, against these settings.
+    /// Ends a run under changed settings with what they changed, against these settings, unless it ends with its result.
     pub(crate) fn compare_with(&mut self, settings: Settings) {
-        if self.timeline.fit() == Fit::Changed
-            && let Ok(own) = Timeline::run_to_end(Rc::clone(self.timeline.model()), settings)
+        if self.timeline().fit() == Fit::Changed
+            && self.result_scene().is_none()
+            && let Ok(own) = Timeline::run_to_end(Rc::clone(self.timeline().model()), settings)
         {
-            let change = Rc::new(Change::new(&own, &self.timeline));
-            self.add(self.timeline.len(), ShotText::Outcome(change));
+            let change = Rc::new(Change::new(&own, self.timeline()));
+            self.add(self.timeline().len(), ShotText::Outcome(change));
         }
     }
 
@@ -147,71 +190,46 @@ impl Take {
         let last = self.scenes.len().saturating_sub(1);
         let scene_of =
             |position| self.scenes.partition_point(|shot| shot.position < position).min(last);
-        let is_changed = self.timeline.fit() == Fit::Changed;
+        let is_changed = self.timeline().fit() == Fit::Changed;
         let minimum =
-            notices::min_above_rf(&self.timeline, lang).filter(|_| is_changed && scene == 0);
-        let deviations = notices::deviations(&self.timeline, lang).into_iter();
+            notices::min_above_rf(self.timeline(), lang).filter(|_| is_changed && scene == 0);
+        let deviations = notices::deviations(self.timeline(), lang).into_iter();
         let here = deviations
             .filter(|(position, _)| scene_of((*position).max(1)) == scene)
             .map(|(_, text)| text);
-        let notices = notices::errors(&self.timeline, lang).into_iter().chain(minimum).chain(here);
-        let assumed = (scene == last).then(|| assumptions::below_caption(&self.timeline, lang));
+        let notices = notices::errors(self.timeline(), lang).into_iter().chain(minimum).chain(here);
+        let assumed = (scene == last).then(|| assumptions::below_caption(self.timeline(), lang));
         notices.take(1).chain(assumed.flatten()).reduce(|notice, more| format!("{notice} {more}"))
     }
 
     pub(crate) fn has_engine_captions(&self) -> bool {
-        self.scenes.iter().any(|shot| matches!(shot.said, ShotText::Event(_) | ShotText::Step))
+        self.scenes.iter().any(|shot| {
+            matches!(shot.said, ShotText::Event(_) | ShotText::Step | ShotText::Moment(_))
+        })
     }
 
-    fn cut(&mut self) {
-        let told: Vec<(usize, ShotText)> = self
-            .timeline
-            .captions()
-            .map(|caption| {
-                (caption.position, caption.text.clone().map_or(ShotText::Step, ShotText::Author))
-            })
-            .collect();
-        let told = if told.is_empty() { self.untold() } else { told };
-        if told.first().is_none_or(|(position, _)| 0 < *position) {
-            self.add(0, ShotText::Opening);
+    fn divide_by_captions(&mut self) {
+        self.set_scenes(division::by_captions(self.timeline()));
+        let (from, end) =
+            (self.scenes.last().map_or(0, |scene| scene.position), self.timeline().len());
+        // What the script does after its last caption is shown too.
+        if let Some(event) = division::last_landmark(self.timeline(), from)
+            && !self.beats(from, end).is_empty()
+        {
+            self.add(end, ShotText::Event(event));
         }
-        for (position, said) in told {
-            self.add(position, said);
-        }
-        self.add_the_rest();
         // Steady traffic has no event of its own, and would leave only the empty logs of the start.
         let is_untold = matches!(self.scenes[..], [Shot { said: ShotText::Opening, .. }]);
-        if is_untold && self.timeline.last().traffic().records > 0 {
-            self.add(self.timeline.len(), ShotText::Step);
+        if is_untold && self.timeline().last().traffic().records > 0 {
+            self.add(self.timeline().len(), ShotText::Step);
         }
-    }
-
-    /// The places of a script without texts at which something is to be said.
-    fn untold(&self) -> Vec<(usize, ShotText)> {
-        let events = notable_events(&self.timeline).into_iter().take(UNTOLD_MAX);
-        events.map(|(position, event)| (position, ShotText::Event(event))).collect()
-    }
-
-    /// What the script does behind its last text is shown, too, and the engine says what it was.
-    fn add_the_rest(&mut self) {
-        let from = self.scenes.last().map_or(0, |scene| scene.position);
-        let events = (from + 1..=self.timeline.len()).flat_map(|at| self.timeline.events_at(at));
-        let events: Vec<&Event> = events.collect();
-        let Some(event) = tell::headline(&events) else { return };
-        let id = event.id;
-        if self.beats(from, self.timeline.len()).is_empty()
-            || event.fact.weight() < Weight::Landmark
-        {
-            return;
-        }
-        self.add(self.timeline.len(), ShotText::Event(id));
     }
 
     fn beats(&self, from: usize, to: usize) -> Beats {
         let mut beats = Beats::new();
-        let hides_hw = self.timeline.model().hidden().contains(&Concept::HighWatermark);
+        let hides_hw = self.timeline().model().hidden().contains(&Concept::HighWatermark);
         for position in from + 1..=to {
-            let events = self.timeline.events_at(position).iter();
+            let events = self.timeline().events_at(position).iter();
             let shown = events.filter(|event| match event.fact {
                 _ if hides_hw => event.fact.category() != Category::HighWatermark,
                 Fact::HighWatermarkMoved {
@@ -220,15 +238,15 @@ impl Take {
                 } => self.has_replica_details,
                 _ => true,
             });
-            beats.step(position, &Vec::from_iter(shown), || self.timeline.state_at(position));
+            beats.step(position, &Vec::from_iter(shown), || self.timeline().state_at(position));
         }
         beats
     }
 
     fn add(&mut self, position: usize, said: ShotText) {
         let from = self.scenes.last().map_or(0, |scene| scene.position);
-        let events = (from + 1..=position).flat_map(|at| self.timeline.events_at(at));
-        let lost_at = |at| Assessment::at(&self.timeline, at).outcome.lost;
+        let events = (from + 1..=position).flat_map(|at| self.timeline().events_at(at));
+        let lost_at = |at| Assessment::at(self.timeline(), at).outcome.lost;
         let is_loss = lost_at(from) < lost_at(position)
             || events.into_iter().any(
                 |event| matches!(&event.fact, Fact::Broken(verdict) if verdict.breaks_a_promise()),
@@ -240,11 +258,11 @@ impl Take {
     /// No verdict reports a loss while the partition has no leader, so the scene in which it happens names it.
     fn with_unreported_loss(&self, scene: usize, sentence: String, lang: Lang) -> String {
         let Shot { position, is_loss, .. } = self.scenes[scene];
-        if !is_loss || !self.timeline.state_at(position).verdicts().is_empty() {
+        if !is_loss || !self.timeline().state_at(position).verdicts().is_empty() {
             return sentence;
         }
         let records =
-            Assessment::at(&self.timeline, position).records_line(Details::default(), lang);
+            Assessment::at(self.timeline(), position).records_line(Details::default(), lang);
         format!("{sentence} {}", records.sentence())
     }
 
@@ -258,12 +276,17 @@ impl Take {
             }
             Some(ShotText::Step) => {
                 let from = scene.checked_sub(1).map_or(0, |before| self.scenes[before].position);
-                narration::between(&self.timeline, from, self.scenes[scene].position, lang)
+                narration::between(self.timeline(), from, self.scenes[scene].position, lang)
             }
             Some(ShotText::Outcome(change)) => change.headline(lang),
-            Some(ShotText::Result(result)) => result_paragraphs(result, lang).join(" "),
+            Some(ShotText::Moment(_)) => self.with_unreported_loss(
+                scene,
+                self.moment_sentence(scene, lang).unwrap_or_default(),
+                lang,
+            ),
+            Some(ShotText::Result) => self.result_paragraphs(lang).join(" "),
             Some(ShotText::Opening) => {
-                let state = self.timeline.state_at(0);
+                let state = self.timeline().state_at(0);
                 let topic = state.config().topics.first();
                 let replicas =
                     topic.and_then(|topic| topic.assignments.first()).map_or(0, Vec::len);
@@ -275,10 +298,22 @@ impl Take {
         }
     }
 
+    fn moment_sentence(&self, scene: usize, lang: Lang) -> Option<String> {
+        Some(self.moment(scene)?.of(self.which)?.sentence(self.timeline(), lang))
+    }
+
+    /// The lines of the result as sentences, followed by the cause of a single run.
+    pub(crate) fn result_paragraphs(&self, lang: Lang) -> Vec<String> {
+        let Some(result) = self.storyboard.result() else { return Vec::new() };
+        let has_cause = result.before().is_none() && result.cause.question().is_some();
+        let cause = self.storyboard.cause_sentence(lang).filter(|_| has_cause);
+        result.lines(lang).iter().map(|line| line.sentence()).chain(cause).collect()
+    }
+
     /// An event in the engine's words. Not for those who have but a part of them.
     pub(crate) fn tell(&self, id: EventId, lang: Lang) -> Sentence {
-        let event = self.timeline.event(id);
-        event.map(|event| narration::sentence(&self.timeline, event, lang)).unwrap_or_default()
+        let event = self.timeline().event(id);
+        event.map(|event| narration::sentence(self.timeline(), event, lang)).unwrap_or_default()
     }
 
     /// What there is to see at a beat of a scene; what came or went since the one before is fresh.
@@ -286,11 +321,11 @@ impl Take {
     pub fn view(&self, scene: usize, beat: usize) -> View {
         let (before, position) = self.positions(scene, beat);
         let fresh: Vec<&Event> =
-            (before + 1..=position).flat_map(|at| self.timeline.events_at(at)).collect();
+            (before + 1..=position).flat_map(|at| self.timeline().events_at(at)).collect();
         // What was cut stands behind the end of every log, and is to be seen all the same.
         let reach = [self.course.to];
         let look = Look { recent: &fresh, course: &reach, pan: None };
-        View::of(&self.timeline.state_at(position), look)
+        View::of(&self.timeline().state_at(position), look)
     }
 
     /// From where to where a beat goes.
@@ -302,9 +337,4 @@ impl Take {
         let before = beat.checked_sub(1).and_then(|before| beats.get(before));
         (before.map_or(begins, |beat| beat.position), position)
     }
-}
-
-/// The lines of a result as sentences.
-pub(crate) fn result_paragraphs(result: &RunResult, lang: Lang) -> [String; 2] {
-    result.lines(lang).map(|line| line.sentence())
 }

@@ -5,6 +5,7 @@ mod controls;
 mod copies;
 mod diagrams;
 mod library;
+mod moments;
 mod producer;
 mod sequence;
 #[path = "../../scene/tests/shapes/mod.rs"]

@@ -45,7 +45,10 @@ fn a_command_without_effect() {
 fn runs_that_cannot_be_compared() {
     let text = include_str!("warnings/two-down.hw").replace(",unclean", "");
     assert_warns(&text, &[(9, "With rf=1: The two runs can't be compared"), (9, "With rf=2:")]);
-    assert_warns(&text.replace("third-broker", "first-broker"), &[]);
+    // Without a leader, `until answered m2` lasts for `delivery.timeout.ms`.
+    let text = text.replace("third-broker", "first-broker");
+    assert_warns(&text, &[(9, "With rf=1: An `until` waits at least a minute longer")]);
+    assert_warns(&text.replace("until answered m2", "wait 1s"), &[]);
 
     let followers =
         script("controls rf;traffic 1/s;wait 3s;stop followers crash;wait 30s;start all;wait 20s");
@@ -248,4 +251,21 @@ fn a_minimum_above_two_gets_no_credit_for_a_second_copy() {
     assert!(figure.comparison().unwrap().result.comparison().unwrap().before.writes_one_copy);
     let [gain, _] = figure.comparison().unwrap().result.lines(Lang::En);
     assert!(!gain.text.contains("one copy"), "{}", gain.text);
+}
+
+#[test]
+fn a_write_that_waits_for_a_leader_delays_the_next_fault_and_has_another_error() {
+    let text = script(
+        "stop first-broker crash;wait 25s;produce m2;until answered m2;stop second-broker crash;wait 25s;\
+         produce m3;until answered m3;say \"Too few replicas.\" if refused m3",
+    )
+    .replace("cluster", "controls rf\ncluster");
+    assert_warns(
+        &text,
+        &[(13, "With rf=1, rf=2: This caption is shown although m3 fails with REQUEST_TIMED_OUT")],
+    );
+    assert_warns(
+        &text.replace("refused m3", "refused m3 NOT_ENOUGH_REPLICAS"),
+        &[(5, "waits at least a minute longer")],
+    );
 }

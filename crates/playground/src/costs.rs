@@ -5,6 +5,7 @@ use highwater_phrase::{Lang, tradeoffs as words};
 use highwater_protocol::leader::effective_min_isr;
 use highwater_protocol::produce::Acks;
 use highwater_scenario::Settings;
+use highwater_storyboard::remedies::down_until_writes_stop;
 
 use crate::comparison::FailureScenario;
 use crate::grid::slider_position;
@@ -43,7 +44,7 @@ impl Costs {
                 _ if min > rf => words::min_unreachable(lang),
                 1 => words::min_one(lang),
                 _ if min == rf => words::min_all(lang, min),
-                _ => words::min_some(lang, min, rf - min + 1),
+                _ => words::min_some(lang, min, down_until_writes_stop(rf, min)),
             },
             unclean: match (at.unclean, kafka.supports_unclean_setting()) {
                 (true, true) => words::unclean_on(lang),

@@ -2,7 +2,7 @@
 
 use highwater_answers::assessment::{Assessment, Details, Harm, Measure, ResultLine, Severity};
 use highwater_answers::changed::differing_settings;
-use highwater_answers::comparison::{Comparison, Length};
+use highwater_answers::comparison::{Comparison, Length, Risk};
 use highwater_phrase::{Lang, moments as words};
 use highwater_scenario::settings::Setting;
 use highwater_scenario::{Settings, Timeline};
@@ -36,6 +36,10 @@ impl Prevention {
         for remedy in remedies {
             let Some(other) = result(&remedy.settings) else { return Prevention::Pending };
             let comparison = Comparison::new(&now, &other);
+            // Weaker settings can only escape a loss by luck.
+            if now.harms_records() && weakens_durability(&comparison) {
+                continue;
+            }
             // The comparison decides whether a run that still waits for its leader has avoided a loss.
             let avoids = if harm == Measure::Lost {
                 !other.harms_records()
@@ -44,13 +48,13 @@ impl Prevention {
             };
             if avoids && is_gain(harm, &comparison) {
                 helpful.push((*remedy, comparison));
-            } else if reduces(&comparison) && !remedy.weakens_durability() {
+            } else if reduces(&comparison) && !weakens_durability(&comparison) {
                 reducing = reducing.or(Some(remedy.settings));
             } else if comparison.not_comparable.is_none() && !in_vain.contains(&remedy.setting) {
                 in_vain.push(remedy.setting);
             }
         }
-        match helpful.into_iter().min_by_key(|(remedy, _)| remedy.weakens_durability()) {
+        match helpful.into_iter().min_by_key(|(_, comparison)| weakens_durability(comparison)) {
             Some((remedy, comparison)) => Prevention::Found(remedy, Box::new(comparison)),
             None => reducing.map_or(Prevention::None(in_vain), Prevention::Reduced),
         }
@@ -92,7 +96,7 @@ impl Prevention {
         if let Some(drawback) = remedy.drawback {
             cost.text = format!("{}. {}", cost.text, drawback.text(lang));
         }
-        if remedy.weakens_durability() {
+        if weakens_durability(comparison) {
             return [
                 ResultLine::new(Severity::Outage, words::with_weaker(lang, name), gain.text),
                 cost,
@@ -100,6 +104,11 @@ impl Prevention {
         }
         [ResultLine::new(Severity::Good, words::with_remedy(lang, name), gain.text), cost]
     }
+}
+
+/// Whether the second run takes a risk that the first does not.
+fn weakens_durability(comparison: &Comparison) -> bool {
+    !Risk::all(&comparison.now, &comparison.before).is_empty()
 }
 
 fn names(settings: &[Setting], lang: Lang) -> String {

@@ -355,6 +355,7 @@ impl Store {
         Link {
             text,
             before: self.before_settings(),
+            before_cluster: self.drawn_before().and_then(|before| before.cluster),
             shown: self.choices.site,
             step: self.shown_step().map(Step::number),
             ..Link::to(slug, &self.runs.now, self.position)

@@ -4,6 +4,7 @@ mod actions;
 mod assessment;
 mod captions;
 mod caveats;
+mod clusters;
 mod failover;
 mod fairness;
 mod finalizing;

@@ -8,6 +8,7 @@ use highwater_engine::{Node, PartitionId};
 use highwater_phrase::Lang::{En, Ko};
 use highwater_playground::actions::Action;
 use highwater_playground::intent::Intent;
+use highwater_playground::steps::Step;
 use highwater_playground::store::{Offer, Store, Which};
 use highwater_protocol::BrokerId;
 use highwater_scenario::link::{Link, OWN_TEXT};
@@ -213,4 +214,14 @@ fn two_runs_that_agree_share_one_sentence() {
     let store = open("acks-min-isr?min=1&before=min=2", []);
     let [shared, second] = store.sentences().unwrap();
     assert!(shared.starts_with("Both runs: ") && second.is_empty(), "{shared} | {second}");
+}
+
+#[test]
+fn the_result_of_a_loss_rests_on_the_isr_that_its_sentence_names() {
+    for step in [Step::MinimumOne, Step::Unclean] {
+        let store = open("playground?kafka=4.4", [Intent::TakeStep(step)]);
+        let (run, position) = store.shown(Which::Now);
+        assert_eq!(run.state_at(position).registration(PartitionId(0)).unwrap().isr.len(), 1);
+        assert!(store.is_held() && store.result().unwrap().now.record.as_ref().unwrap().is_lost);
+    }
 }

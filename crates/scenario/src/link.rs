@@ -60,6 +60,8 @@ pub struct Link {
     pub settings: Settings,
     /// The settings of a second run, which is shown as "Before".
     pub before: Option<Settings>,
+    /// A scenario with the cluster of that run, if the cluster differs too.
+    pub before_cluster: Option<Rc<Scenario>>,
     /// The selected cluster of a pair.
     pub shown: Option<Site>,
     /// The number of the playground's step that the run belongs to.
@@ -172,6 +174,11 @@ impl Link {
                 Ok(before) => self.before = Some(before),
                 Err(_) => return false,
             },
+            "before-cluster" if self.before_cluster.is_none() => {
+                let text = compression::expand(value).unwrap_or_default();
+                self.before_cluster = Scenario::parse(&text).ok().map(Rc::new);
+                return self.before_cluster.is_some();
+            }
             "show" if self.shown.is_none() => {
                 self.shown = Site::ALL.into_iter().find(|it| it.name() == value);
                 return self.shown.is_some();
@@ -205,6 +212,9 @@ impl Link {
     fn write_with(&self, text: Option<&str>) -> String {
         let mut pairs = self.settings.pairs();
         pairs.extend(self.before.map(|it| ("before", it.write().replace('&', ","))));
+        if let Some(cluster) = &self.before_cluster {
+            pairs.push(("before-cluster", compression::compress(&cluster.to_string())));
+        }
         pairs.extend(self.shown.map(|it| ("show", it.name().to_owned())));
         pairs.extend(self.step.map(|number| ("step", number.to_string())));
         pairs.extend(text.map(text_pair));
@@ -248,13 +258,22 @@ impl Link {
         }
         let (timeline, note) = self.replay_as_written(scenario)?;
         self.settings = self.settings.over(timeline.settings());
+        let is_comparable = |cluster: &Scenario| {
+            self.before.is_some()
+                && timeline.is_live()
+                && cluster.has_comparable_cluster(timeline.model())
+        };
+        if self.before_cluster.as_deref().is_some_and(|cluster| !is_comparable(cluster)) {
+            self.before_cluster = None;
+            self.notes.push(Note::left_out("before-cluster"));
+        }
+        let cluster = self.before_cluster.as_ref().unwrap_or(timeline.model());
         // An action has a position in only one run, so two runs have their actions in their text.
         let is_unfit = |before: &mut Settings| {
-            !timeline.follows_script()
-                || note.is_some()
-                || before.checked_kafka(timeline.model()).is_err()
+            !timeline.follows_script() || note.is_some() || before.checked_kafka(cluster).is_err()
         };
         if let Some(before) = self.before.take_if(is_unfit) {
+            self.before_cluster = None;
             self.notes.push(Note::left_out(&format!("before={}", before.write())));
         }
         self.notes.extend(note);

@@ -3,6 +3,7 @@
 mod clients;
 mod copies;
 mod load;
+mod shape;
 mod sites;
 
 use std::rc::Rc;
@@ -18,6 +19,7 @@ use highwater_protocol::lag::Millis;
 
 pub use clients::ProducerSetup;
 pub use load::Load;
+pub use shape::ClusterShape;
 pub use sites::SiteLayout;
 
 use crate::failures::Failure;

@@ -2,11 +2,12 @@
 
 use std::rc::Rc;
 
+use highwater_engine::idempotence::Idempotence;
 use highwater_protocol::KafkaVersion;
 use highwater_protocol::produce::Acks;
 use highwater_scenario::failures::Failure;
 use highwater_scenario::model::Scenario;
-use highwater_scenario::own_cluster::{ClusterChange, Load};
+use highwater_scenario::own_cluster::{ClusterChange, Load, SiteLayout};
 use highwater_scenario::settings::Setting;
 use highwater_scenario::sweep::Position;
 use highwater_scenario::{Settings, Timeline, library};
@@ -75,6 +76,31 @@ fn every_failure_beside_one_changed_setting() {
         let (before, now) =
             (play(failure.scenario(), USUAL, Acks::All), play(failure.scenario(), position, acks));
         (format!("{} {position:?} {acks:?}", failure.name), meaning::of_change(&before, &now))
+    });
+}
+
+#[test]
+fn every_failure_beside_another_cluster() {
+    use ClusterChange::{Consumers, Controllers, CopySpeed, Retries, Sites};
+    let changes = [
+        [Sites(SiteLayout::Two), Sites(SiteLayout::Three)],
+        [Controllers(3, true), Controllers(1, true)],
+        [Consumers(1), Consumers(2)],
+        [Retries(None), Retries(Some(0))],
+        [ClusterChange::Idempotence(None), ClusterChange::Idempotence(Some(Idempotence::Off))],
+        [ClusterChange::Load(Some(Load::MEDIUM)), CopySpeed(250_000_000)],
+    ];
+    let cases = Vec::from_iter(
+        Failure::COMPARED.iter().flat_map(|failure| changes.map(|pair| (*failure, pair))),
+    );
+    assert_true(&cases, 1_000, |&(failure, pair)| {
+        let mut cluster = Failure::NONE.scenario();
+        let [before, now] = pair.map(|change| {
+            cluster = cluster.on_changed_cluster(Some(change), &Settings::NONE).unwrap().scenario;
+            let text = failure.on(&cluster).to_string();
+            play(Scenario::parse(&text).unwrap(), USUAL, Acks::All)
+        });
+        (format!("{} {pair:?}", failure.name), meaning::of_change(&before, &now))
     });
 }
 

@@ -1,8 +1,10 @@
 //! Why a run has its result, and which decision a setting has changed.
 
+mod copy;
 mod decision;
 mod election;
 pub(crate) mod failover;
+mod first;
 pub(crate) mod group;
 mod kind;
 mod loss;
@@ -76,12 +78,17 @@ impl Cause {
         {
             shared().filter(|_| !comparison.changes_outcome())
         } else if comparison.changes_outcome() {
+            let is_one_cluster = runs.iter().all(|run| run.pair().is_none());
             changed(runs, comparison, scope)
+                .or_else(|| is_one_cluster.then(|| first::difference(runs))?.map(Cause::Changed))
         } else if comparison.differences.is_empty()
             && let Some(cause) = ignored_setting(runs, scope)
         {
             Some(cause)
-        } else if comparison.now.harms_records() || !runs.into_iter().all(has_clients) {
+        } else if comparison.now.harms_records()
+            || comparison.now.stalled_group().is_some()
+            || !runs.into_iter().all(has_clients)
+        {
             shared()
         } else {
             changed(runs, comparison, scope)
@@ -172,12 +179,16 @@ fn main_difference(comparison: &Comparison) -> Option<&Difference> {
 /// The decisions behind the most important difference.
 fn changed(runs: [&Timeline; 2], comparison: &Comparison, scope: Scope) -> Option<Cause> {
     let main = main_difference(comparison)?;
-    // A run that skips a record can't process it out of order, so the skip explains both differences.
+    // A run that skips a record or stops its group can't process the record out of order or twice, so the skip or the
+    // stop explains both differences.
     let difference = match main.weight {
         Weight::HiddenInOtherRun if main.measure != Measure::Lost => comparison
             .differences
             .iter()
-            .find(|other| other.weight == Weight::Counts && other.harm == Some(Harm::Records))
+            .find(|other| {
+                other.weight == Weight::Counts
+                    && (other.harm == Some(Harm::Records) || other.measure == Measure::GroupStopped)
+            })
             .unwrap_or(main),
         _ => main,
     };

@@ -1,4 +1,4 @@
-//! Gives one run, or two runs of a script, their moments, result and cause.
+//! Gives one run, or two runs of a script, their moments, result, cause and remarks.
 //!
 //! This crate is internal to Highwater: any of its items can change in any release.
 #![doc(hidden)]
@@ -8,9 +8,11 @@ pub mod cause;
 pub mod faults;
 pub mod label;
 pub mod moments;
+mod remarks;
 pub mod remedies;
 pub mod result;
 pub mod runs;
 mod write;
 
+pub use remarks::Remark;
 pub use runs::{Storyboard, Which};

@@ -12,6 +12,7 @@ use highwater_engine::PartitionId;
 use highwater_phrase::{Lang, Locale, moments as words};
 use highwater_protocol::lag::Millis;
 use highwater_scenario::Timeline;
+use highwater_scene::diagram::Diagram;
 
 pub use crate::faults::BrokerFault;
 use crate::result::RunResult;
@@ -280,6 +281,17 @@ impl RunMoment {
     #[must_use]
     pub fn marks(&self) -> Marks {
         Marks::of(&self.statements)
+    }
+
+    /// Marks the record, and whatever else the sentence names.
+    #[must_use]
+    pub fn mark_in<'a>(&'a self, diagram: Diagram<'a>) -> Diagram<'a> {
+        let marks = self.marks();
+        diagram
+            .marking(self.record.as_deref())
+            .marking_brokers(marks.brokers)
+            .marking_isr(marks.isr)
+            .marking_high_watermark(marks.high_watermark)
     }
 }
 

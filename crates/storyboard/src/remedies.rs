@@ -4,7 +4,7 @@ use highwater_answers::assessment::slider_position;
 use highwater_engine::Fact;
 use highwater_engine::host::HostAction;
 use highwater_phrase::{Lang, moments as words};
-use highwater_protocol::produce::Acks;
+use highwater_protocol::produce::{Acks, admit};
 use highwater_protocol::{Generation, KafkaVersion};
 use highwater_scenario::outcome::user_partitions;
 use highwater_scenario::settings::Setting;
@@ -25,17 +25,10 @@ pub struct Remedy {
     pub drawback: Option<Drawback>,
 }
 
-impl Remedy {
-    #[must_use]
-    pub fn weakens_durability(&self) -> bool {
-        self.drawback.is_none() && !self.setting.is_of_version()
-    }
-}
-
 #[derive(Clone, Copy, Debug)]
 pub enum Drawback {
     /// Writes stop when so many replicas are down.
-    WritesStop(u8),
+    WritesStop(usize),
     Other(Sentence),
 }
 
@@ -48,6 +41,14 @@ impl Drawback {
             Drawback::Other(text) => text(lang),
         }
     }
+}
+
+/// How many of a partition's replicas have to be down for its leader to reject `acks=all`.
+#[must_use]
+pub fn down_until_writes_stop(replicas: usize, minimum: usize) -> usize {
+    (0..replicas)
+        .find(|down| admit(Acks::All, replicas - down, minimum).is_err())
+        .unwrap_or(replicas)
 }
 
 /// The values of the settings that are words, each with its drawback.
@@ -188,7 +189,7 @@ fn changes(
             if at.min_isr < 2 && at.rf >= 2 {
                 changes.push((
                     all.with_min_insync_replicas(Some(2)),
-                    Some(Drawback::WritesStop(at.rf - 1)),
+                    Some(Drawback::WritesStop(down_until_writes_stop(at.rf.into(), 2))),
                 ));
             }
             changes
@@ -196,7 +197,9 @@ fn changes(
         Setting::MinInsyncReplicas => Vec::from_iter((1..=at.rf).map(|minimum| {
             with(
                 minimum.into(),
-                (minimum > at.min_isr).then(|| Drawback::WritesStop(at.rf - minimum + 1)),
+                (minimum > at.min_isr).then(|| {
+                    Drawback::WritesStop(down_until_writes_stop(at.rf.into(), minimum.into()))
+                }),
             )
         })),
         Setting::ReplicationFactor => Vec::from_iter((at.rf + 1..=RF_MAX).map(|count| {

@@ -110,7 +110,7 @@ impl RunResult {
         let start = start(&[run], &[&assessment])?;
         let [mut now] = moment::decisive([run], &Comparison::new(&assessment, &assessment), start);
         let cause = Cause::of_run(run, &assessment, scope(partition(None, &now), start));
-        moment::hold_for_group(&mut [(Which::Now, run, &mut now)], &cause);
+        moment::hold_for_cause(&mut [(Which::Now, run, &mut now)], &cause);
         let mut result = RunResult { now, before: None, start, cause, rule: None };
         result.hold_at_clearest_step(None, run);
         Some(result)
@@ -119,7 +119,9 @@ impl RunResult {
     /// The same for two runs of one script; also `None` if their settings amount to the same.
     #[must_use]
     pub fn of_change(before: &Timeline, now: &Timeline, change: Rc<Change>) -> Option<RunResult> {
-        if now.model().plays_alike(before.settings(), now.settings()) {
+        if Rc::ptr_eq(before.model(), now.model())
+            && now.model().plays_alike(before.settings(), now.settings())
+        {
             return None;
         }
         let runs = [before, now];
@@ -130,7 +132,7 @@ impl RunResult {
             &change.comparison,
             scope(partition(Some(&before), &now), start),
         );
-        moment::hold_for_group(
+        moment::hold_for_cause(
             &mut [(Which::Before, runs[0], &mut before), (Which::Now, runs[1], &mut now)],
             &cause,
         );

@@ -13,6 +13,7 @@ use highwater_answers::narration::events_between;
 use highwater_engine::mirror::Site;
 use highwater_engine::{Cluster, Event};
 use highwater_protocol::lag::Millis;
+use highwater_scenario::model::Scenario;
 use highwater_scenario::settings::Scope;
 use highwater_scenario::{Direction, Settings, Timeline};
 use highwater_scene::SceneSnapshot;
@@ -31,30 +32,55 @@ pub enum Which {
 }
 
 /// The run to compare with.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+#[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Before {
     pub settings: Settings,
-    /// Whether it gets a picture once something has failed. Otherwise it is played only for a sentence.
+    /// A scenario with the run's cluster, if that is not the present one. Both runs play the present script.
+    pub cluster: Option<Rc<Scenario>>,
+    /// Whether the run gets a picture once something has failed. Otherwise it is played only for a sentence.
     pub is_drawn: bool,
 }
 
 impl Before {
     #[must_use]
     pub fn drawn(settings: Settings) -> Before {
-        Before { settings, is_drawn: true }
+        Before { settings, cluster: None, is_drawn: true }
     }
+
+    fn differs_from(&self, now: &Timeline) -> bool {
+        self.cluster.is_some() || self.settings != *now.settings()
+    }
+
+    /// `None` if the cluster can't start.
+    fn play(self, script: &Rc<Scenario>) -> Option<PlayedBefore> {
+        let scenario = match &self.cluster {
+            Some(cluster) => Rc::new(cluster.in_failure_of(script)),
+            None => Rc::clone(script),
+        };
+        let play = if self.is_drawn { Timeline::run } else { Timeline::run_to_end };
+        let run = play(scenario, self.settings).ok()?;
+        Some(PlayedBefore { choice: self, script: Rc::clone(script), run })
+    }
+}
+
+#[derive(Clone)]
+struct PlayedBefore {
+    choice: Before,
+    /// The scenario whose script the run has played.
+    script: Rc<Scenario>,
+    run: Timeline,
 }
 
 /// One or two runs of a script, with what follows from them.
 pub struct Storyboard {
     /// [`Storyboard::update`] has to follow a change of it.
     pub now: Timeline,
-    before: Option<(Before, Timeline)>,
+    before: Option<PlayedBefore>,
     change: Option<Rc<Change>>,
     result: Option<Rc<RunResult>>,
     /// How far the runs were recorded when they were judged.
     judged_until: Millis,
-    /// The moments of the result. A figure does not need them.
+    /// The moments of the result, which are computed on first use.
     moments: OnceCell<Moments>,
     /// The time of the healthy write with which the moments begin, if they are to introduce replication.
     pub introduction: Option<Millis>,
@@ -99,9 +125,9 @@ impl Storyboard {
         self.play_before(before);
         self.show(selected);
         (self.change, self.result, self.moments) = Default::default();
-        if let Some((before, run)) = &mut self.before
+        if let Some(PlayedBefore { choice: before, run, .. }) = &mut self.before
             && self.now.follows_script()
-            && before.settings != *self.now.settings()
+            && before.differs_from(&self.now)
         {
             if before.is_drawn {
                 run.extend_until(self.now.last().now());
@@ -137,15 +163,11 @@ impl Storyboard {
 
     fn play_before(&mut self, wanted: Option<Before>) {
         let scenario = self.now.model();
-        let known = self
-            .before
-            .take()
-            .filter(|(before, run)| Some(*before) == wanted && Rc::ptr_eq(run.model(), scenario));
-        self.before = known.or_else(|| {
-            let before = wanted.filter(|before| before.settings != *self.now.settings())?;
-            let play = if before.is_drawn { Timeline::run } else { Timeline::run_to_end };
-            Some((before, play(Rc::clone(scenario), before.settings).ok()?))
+        let known = self.before.take().filter(|known| {
+            Some(&known.choice) == wanted.as_ref() && Rc::ptr_eq(&known.script, scenario)
         });
+        self.before = known
+            .or_else(|| wanted.filter(|before| before.differs_from(&self.now))?.play(scenario));
     }
 
     /// Without a selected cluster, shows the one in which the runs differ, in which the user's clients end up, or that
@@ -154,13 +176,15 @@ impl Storyboard {
         let Some(pair) = self.now.pair() else { return };
         let site = match (selected, &self.before) {
             (Some(site), _) => site,
-            (None, Some((before, run))) if before.is_drawn => differing_site(run, &self.now),
+            (None, Some(before)) if before.choice.is_drawn => {
+                differing_site(&before.run, &self.now)
+            }
             _ if pair.has_failed_over() && self.now.model().is_own_cluster() => Site::Target,
             _ => pair.config().shown,
         };
         self.before
             .iter_mut()
-            .map(|(_, run)| run)
+            .map(|before| &mut before.run)
             .chain([&mut self.now])
             .for_each(|run| run.show(site));
     }
@@ -168,8 +192,8 @@ impl Storyboard {
     /// Records live runs up to a time. Their result stays as it is.
     pub fn extend_until(&mut self, time: Millis) {
         self.now.extend_until(time);
-        if let Some((Before { is_drawn: true, .. }, run)) = &mut self.before {
-            run.extend_until(self.now.last().now());
+        if let Some(before) = self.before.as_mut().filter(|before| before.choice.is_drawn) {
+            before.run.extend_until(self.now.last().now());
         }
     }
 
@@ -181,7 +205,13 @@ impl Storyboard {
     /// The run that the present one is compared with, whether or not it is drawn.
     #[must_use]
     pub fn before(&self) -> Option<&Timeline> {
-        self.before.as_ref().map(|(_, run)| run)
+        self.before.as_ref().map(|before| &before.run)
+    }
+
+    /// One of the runs. A single run stands for both.
+    #[must_use]
+    pub fn run(&self, which: Which) -> &Timeline {
+        self.before().filter(|_| which == Which::Before).unwrap_or(&self.now)
     }
 
     #[must_use]
@@ -229,12 +259,6 @@ impl Storyboard {
         let (run, position) = self.shown(which, position, time);
         scene(run, position, &run.state_at(position), &recent_events(run, position), None)
     }
-
-    /// The runs before and now, for a caller that divides them into scenes of its own.
-    #[must_use]
-    pub fn into_pair(self) -> Option<[Timeline; 2]> {
-        Some([self.before?.1, self.now])
-    }
 }
 
 impl RunResult {
@@ -244,28 +268,6 @@ impl RunResult {
             Which::Before => self.before(),
             Which::Now => Some(&self.now),
         }
-    }
-
-    /// The scene of one run at the result, around the record that the result names.
-    #[must_use]
-    pub fn scene(
-        &self,
-        which: Which,
-        [before, now]: [&Timeline; 2],
-        recent: &[&Event],
-    ) -> Option<SceneSnapshot> {
-        let side = self.side(which)?;
-        let (run, state) = match which {
-            Which::Before => (before, self.state_before(before, now)?),
-            Which::Now => (now, now.state_at(side.position)),
-        };
-        Some(scene(
-            run,
-            side.position,
-            &state,
-            recent,
-            side.record.as_ref().map(|record| record.offset),
-        ))
     }
 }
 

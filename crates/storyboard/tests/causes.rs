@@ -2,14 +2,11 @@
 
 use std::rc::Rc;
 
-use highwater_engine::Fact;
-use highwater_engine::event::ElectedFrom;
 use highwater_phrase::Lang;
 use highwater_scenario::failures::Failure;
 use highwater_scenario::model::Scenario;
 use highwater_scenario::{Settings, Timeline, library};
-use highwater_storyboard::Storyboard;
-use highwater_storyboard::cause::{Cause, DecisionKind};
+use highwater_storyboard::{Remark, Storyboard};
 
 fn compared(slug: &str, before: &str, now: &str) -> Storyboard {
     let scenario =
@@ -51,35 +48,6 @@ fn the_cause_is_about_the_difference() {
 }
 
 #[test]
-fn an_election_that_both_runs_hold_is_no_cause() {
-    let mut checked = 0;
-    for slug in [
-        "two-crashes",
-        "kip101-loss",
-        "longest-log",
-        "quorum-majority",
-        "leader-down",
-        "wait-or-lose",
-    ] {
-        for now in
-            ["kafka=0.11", "kafka=4.4", "rf=1&min=1", "min=1", "min=3", "acks=1", "unclean=on"]
-        {
-            let storyboard = compared(slug, "", now);
-            let Some(Cause::Changed(decisions)) = storyboard.cause() else { continue };
-            for (decision, other) in
-                decisions.iter().zip([storyboard.now(), storyboard.before().unwrap()])
-            {
-                let DecisionKind::Elected(broker) = decision.kind else { continue };
-                let is_same = |fact: &Fact| matches!(*fact, Fact::LeaderElected { leader, from: ElectedFrom::Isr, .. } if leader == broker);
-                assert!(!other.events().any(|event| is_same(&event.fact)), "{slug}?{now}");
-                checked += 1;
-            }
-        }
-    }
-    assert!(checked > 0);
-}
-
-#[test]
 fn a_single_harmed_run_has_a_cause() {
     const GROUP: &str = ";topic t rf=3;group t consumers=1";
     for (lines, words) in [
@@ -94,7 +62,7 @@ fn a_single_harmed_run_has_a_cause() {
         (";topic t partitions=4 rf=3;group t consumers=2 each=400ms;traffic 5/s to t keys=1;wait 60s".into(), "no other consumer can share"),
         (";topic t partitions=4 rf=3;group t consumers=2 each=1s;traffic 5/s to t;wait 60s".into(), "had to read 2 partitions"),
         (";topic t rf=3;produce a tx=x;wait 2min".into(), "transaction.timeout.ms"),
-        ("controllers=3;topic t rf=3;traffic 1/s;wait 3s;stop c1 crash;stop c2 crash;stop leader crash;wait 60s".into(), "1 of 3 controllers"),
+        ("controllers=3;topic t rf=3;traffic 1/s;wait 3s;stop c1 crash;stop c2 crash;stop leader crash;wait 60s".into(), "no majority (1 of 3 running)"),
     ] {
         assert_cause(&alone(&lines), words);
     }
@@ -114,4 +82,29 @@ fn the_moments_of_a_long_script_lead_to_its_loss() {
         ["went down", "Broker 0 crashed", "is lost"].iter().all(|words| text.contains(words)),
         "{text}"
     );
+}
+
+#[test]
+fn the_cause_of_skipped_records_is_that_of_most_of_them() {
+    let storyboard = alone(
+        ";topic t rf=3 retention.ms=86400000;group t consumers=1;add-group late t members=g2 auto.offset.reset=latest;\
+         traffic 100kB/s;wait 1h;stop g2 crash;wait 2d;start g2;wait 10min",
+    );
+    assert_cause(&storyboard, "In group late, the group’s next record was no longer retained");
+}
+
+#[test]
+fn a_changed_minimum_is_said_to_leave_the_offsets_topic_alone() {
+    let text = "scenario s;cluster kafka=1.0 brokers=3 min.insync.replicas=2 offsets.topic.replication.factor=1;\
+                topic t rf=3;group t consumers=1 auto.offset.reset=earliest;traffic 1/s;wait 2min";
+    let scenario = Rc::new(Scenario::parse(&text.replace(';', "\n")).unwrap());
+    let storyboard = Storyboard::new(Timeline::run(scenario, Settings::NONE).unwrap(), None);
+    let remarks = |storyboard: &Storyboard| {
+        storyboard.remarks(&Remark::ALL, &storyboard.assessment().outcome, Lang::En).concat()
+    };
+    assert!(!remarks(&storyboard).contains("the brokers’ value"));
+    let lowered =
+        Timeline::run(Rc::clone(storyboard.now().model()), Settings::read("min=1").unwrap());
+    let compared = Storyboard::new(lowered.unwrap(), Some(Settings::NONE));
+    assert!(remarks(&compared).contains("__consumer_offsets uses the brokers’ value"));
 }

@@ -3,7 +3,7 @@
 import { checkNames, ordinal } from "./options.ts";
 import type { RenderOptions } from "./types.ts";
 
-const NAMES = ["scene", "side", "settings", "before", "controls", "lang", "theme"] as const;
+const NAMES = ["scene", "moment", "side", "settings", "before", "controls", "lang", "theme"] as const;
 
 /** Options of site generators' own code blocks. Those without a value or in braces are ignored too. */
 const IGNORED = ["title", "filename", "linenums", "hl_lines", "showLineNumbers", ":line-numbers"];
@@ -20,6 +20,6 @@ export function parseAttributes(meta: string): Attributes {
 }
 
 /** `render` validates the language and the theme. */
-export function toRenderOptions({ scene, side, settings, before, lang, theme }: Attributes): RenderOptions {
-  return { scene: ordinal("scene", scene), side: ordinal("side", side), settings, before, lang, theme } as RenderOptions;
+export function toRenderOptions({ scene, moment, side, settings, before, lang, theme }: Attributes): RenderOptions {
+  return { scene: ordinal("scene", scene), moment: ordinal("moment", moment), side: ordinal("side", side), settings, before, lang, theme } as RenderOptions;
 }

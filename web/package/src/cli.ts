@@ -29,7 +29,8 @@ A SOURCE is a .hw file, a Markdown file with hw blocks, a folder of those, or a 
 Options of render:
   -o, --output FILE     Write one picture to this file instead of standard output
       --out-dir FOLDER  Write NAME.svg for NAME.hw, and NAME-1.svg, NAME-2.svg, ... for NAME.md
-      --scene N         Draw this scene; by default the block's, or the first
+      --moment N        Draw this scene; by default the block's, or the first
+      --scene N         The same, but a text without captions has a scene for each of its first events
       --animated        Animate all scenes
       --narrow          Lay the picture out for a phone
       --side 1|2        The side of the contrast
@@ -43,7 +44,7 @@ Options of html:
       --controls NAMES  The sliders: any of rf,min,unclean,acks
       --breaks          Keep the line breaks within a paragraph; the default in an Obsidian vault
       --no-breaks       Join the lines of a paragraph
-      --scene, --side, --settings, --before, --lang, --theme  As for render
+      --moment, --scene, --side, --settings, --before, --lang, --theme  As for render
 
 Exit codes: 0 success, 1 a check failed or a script ended early, 2 bad input, 3 unwritable output.`;
 
@@ -52,6 +53,7 @@ const EXIT = { failed: 1, badInput: 2, notWritten: 3 };
 const FIGURE_OPTIONS = {
   output: { type: "string", short: "o" },
   scene: { type: "string" },
+  moment: { type: "string" },
   side: { type: "string" },
   settings: { type: "string" },
   before: { type: "string" },
@@ -109,6 +111,7 @@ function render(args: string[]): void {
   const { output, "out-dir": folder, animated, narrow, ...overrides } = values;
   if (output && folder) throw new Error("--output and --out-dir exclude each other");
   if (animated && overrides.scene) throw new Error("--scene and --animated exclude each other");
+  if (animated && overrides.moment) throw new Error("--moment and --animated exclude each other");
   if (output && !/\.svg$/i.test(output)) throw new Error(`${output}: expected a .svg file; the native \`highwater svg\` also writes PNG and GIF`);
 
   const { passed } = compileAll(positionals, { overrides, animated, narrow });

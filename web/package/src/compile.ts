@@ -32,9 +32,12 @@ export type Compiled =
 export function compile(block: Block, { defaults, overrides, animated, narrow, onWarnings }: CompileOptions): Compiled {
   loadSync(gunzipSync);
   try {
-    const { text, attributes } = resolveBlock(block.text, { ...defaults, ...parseAttributes(block.meta), ...overrides }, libraryFigures);
+    const own = parseAttributes(block.meta);
+    // A figure prefers `moment`, which would hide the scene that is asked for.
+    if (overrides?.scene) delete own.moment;
+    const { text, attributes } = resolveBlock(block.text, { ...defaults, ...own, ...overrides }, libraryFigures);
     if (attributes.controls) checkControls(attributes.controls);
-    const options = { ...toRenderOptions(attributes), narrow, ...(animated && { animated, scene: undefined }) };
+    const options = { ...toRenderOptions({ ...(!attributes.scene && { moment: "1" }), ...attributes }), narrow, ...(animated && { animated, scene: undefined, moment: undefined }) };
     // The lines of a library figure are not in the author's file.
     const problems = check(text, options.settings).map((problem) => (text === block.text ? problem : { ...problem, line: 1 }));
     const isInvalid = problems.some(({ column }) => column !== undefined);

@@ -99,13 +99,15 @@ export function stress(options: StressOptions = {}): StressReport {
 }
 
 export function render(text: string, options: RenderOptions = {}): Picture {
-  checkNames(options, ["settings", "before", "scene", "side", "animated", "narrow", "lang", "theme"]);
+  checkNames(options, ["settings", "before", "scene", "moment", "side", "animated", "narrow", "lang", "theme"]);
   const { lang = "en", theme = "auto", animated = false, narrow = false } = options;
-  if (animated && options.scene !== undefined) throw new TypeError("`scene` and `animated` exclude each other");
-  const scene = ordinal("scene", options.scene) ?? 1;
+  const counter = options.moment === undefined ? "scene" : "moment";
+  if (animated && options[counter] !== undefined) throw new TypeError(`\`${counter}\` and \`animated\` exclude each other`);
+  const scene = ordinal(counter, options[counter]) ?? 1;
+  const byEvents = counter === "scene" && !animated;
   const side = ordinal("side", options.side);
   const before = options.before === undefined ? undefined : toQuery(options.before);
-  return withScenario(text, (scenario) => scenario.render(toQuery(options.settings), { lang, theme, animated, narrow, scene, side, before }));
+  return withScenario(text, (scenario) => scenario.render(toQuery(options.settings), { lang, theme, animated, narrow, scene, byEvents, side, before }));
 }
 
 export const releaseSettings = (text: string): string => withScenario(text, (scenario) => scenario.releaseSettings());

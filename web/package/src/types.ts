@@ -27,11 +27,13 @@ export interface RenderOptions {
   before?: Settings | string;
   /** An object, or the form of a link: `rf=3&min=2`. */
   settings?: Settings | string;
-  /** Counted from 1; by default the first. */
+  /** Counted from 1; by default the first. A text without captions has a scene for each of its first events. */
   scene?: number;
+  /** Replaces `scene`. A text without captions then has a scene for each of its moments, and one for its result. */
+  moment?: number;
   /** The side of the contrast, 1 or 2; by default the one that matches the settings. */
   side?: number;
-  /** Plays all scenes. Excludes `scene`. */
+  /** Plays all scenes. Excludes `scene` and `moment`. */
   animated?: boolean;
   /** Lays the picture out for a phone, 360 pixels wide. */
   narrow?: boolean;

@@ -14,6 +14,7 @@ pub(crate) fn Compare(ui: &Ui) -> Html {
     let choices = store.alternatives().into_iter().map(|(name, settings)| {
         let is_shown = store
             .before_settings()
+            .filter(|_| !store.compares_clusters())
             .is_some_and(|before| store.scenario().plays_alike(&before, &settings));
         ui.toggle("compare-with", &name, is_shown, Intent::CompareWith(settings))
     });

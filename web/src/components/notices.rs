@@ -1,7 +1,6 @@
 //! What a change of settings did, and whatever did not go as asked.
 
-use highwater_answers::exhaustion;
-use highwater_answers::{changed, remarks};
+use highwater_answers::{changed, exhaustion};
 use highwater_phrase::Locale;
 use highwater_phrase::fault::MistakeWord;
 use highwater_phrase::{Label, caption, menus, playground, result, tradeoffs};
@@ -11,6 +10,7 @@ use highwater_scenario::ScriptEnd;
 use highwater_scenario::failures::{Failure, HEALTHY};
 use highwater_scenario::link::Note;
 use highwater_scenario::link::compression::EXPANDED_MAX;
+use highwater_storyboard::Remark;
 use yew::prelude::*;
 
 use super::Ui;
@@ -43,16 +43,17 @@ pub(crate) fn Notices(ui: &Ui) -> Html {
         .map(|line| playground::not_replayed(lang, &action(&store, line)))
         .collect();
     skipped.dedup();
-    let comparison = store.result().and_then(|result| result.comparison());
+    // The result has the other kinds.
+    let kinds = [
+        Remark::Limit,
+        Remark::OffsetsTopic,
+        Remark::Settings,
+        Remark::SlowMirror,
+        Remark::Assumptions,
+    ];
     let remarks: Vec<String> = skipped
         .into_iter()
-        .chain(exhaustion::explain(store.timeline(), lang))
-        .chain(remarks::beside_result(
-            store.timeline(),
-            &store.derived().assessment.outcome,
-            comparison,
-            lang,
-        ))
+        .chain(store.runs().remarks(&kinds, &store.derived().assessment.outcome, lang))
         .chain(
             shape::controller_racks(store.timeline().last(), lang)
                 .filter(|_| store.derived().failure == Some(Failure::ZONE_LOST.name)),

@@ -1,12 +1,12 @@
 //! The result that takes the place of the caption, and the button that leads to it and on from it.
 
-use highwater_answers::notices;
 use highwater_phrase::metadata;
 use highwater_phrase::{Label, capacity, moments, result as words};
 use highwater_playground::steps::Step;
 use highwater_scenario::failures::HEALTHY;
 use highwater_scenario::own_cluster::Load;
 use highwater_scenario::settings::Setting;
+use highwater_storyboard::Remark;
 use highwater_storyboard::result::CopiesResult;
 use yew::prelude::*;
 
@@ -28,6 +28,8 @@ pub(crate) fn ResultLines(ui: &Ui) -> Html {
         .map(|[_, now]| now)
         .filter(|cause| !cause.is_empty() && store.before_run().is_none() && !is_advice);
     let end = store.timeline().last();
+    let remark =
+        |kind| store.runs().remarks(&[kind], &store.derived().assessment.outcome, ui.lang).pop();
     let [first, second] = lines.map(|line| html! { <><b class={severity_class(line.severity)}>{ line.lead }</b>{ " " }{ line.text }</> });
     html! {
         <div class="result" data-testid="result">
@@ -46,10 +48,10 @@ pub(crate) fn ResultLines(ui: &Ui) -> Html {
             if let Some(loss) = end.metadata_loss() {
                 <div class="copies" data-testid="metadata-loss">{ metadata::loss(end, loss, ui.lang).why }</div>
             }
-            if let Some(order) = notices::metadata_race(store.timeline(), ui.lang) {
+            if let Some(order) = remark(Remark::SafeOrder) {
                 <div class="copies" data-testid="safe-order"><b>{ order }</b></div>
             }
-            if let Some(cause) = notices::slowdown_cause(store.timeline(), ui.lang) {
+            if let Some(cause) = remark(Remark::Slowdown) {
                 <div class="copies" data-testid="slowdown-cause">{ cause }</div>
             }
             { for store.copies_result().map(|it| copies(ui, it)) }

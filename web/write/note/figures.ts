@@ -81,12 +81,12 @@ export class Figures {
   }
 
   private poster({ text, attributes }: FigureSource, language: string): { svg: string; captions: string[] } {
-    const { scene = 1, side, theme = "auto" } = toRenderOptions(attributes);
-    const player = this.engine.Player.open(text, attributes.settings ?? "", attributes.controls ?? null, language);
+    const { scene, moment, side, theme = "auto" } = toRenderOptions(attributes);
+    const player = this.engine.Player.open(text, attributes.settings ?? "", attributes.controls ?? null, language, scene !== undefined && moment === undefined);
     try {
       if (side) player.choose(side - 1);
       player.compare(attributes.before);
-      return { svg: player.still(scene - 1, theme), captions: player.outline().scenes.map(({ lead, rest }) => lead + rest) };
+      return { svg: player.still((moment ?? scene ?? 1) - 1, theme), captions: player.outline().scenes.map(({ lead, rest }) => lead + rest) };
     } finally {
       player.free();
     }

@@ -3,10 +3,12 @@
 use std::hash::{Hash, Hasher};
 
 use highwater_engine::digest::StableHasher;
+use highwater_engine::idempotence::Idempotence;
 use highwater_engine::pair::Pair;
 use highwater_protocol::control::UncleanElection;
 use highwater_protocol::produce::Acks;
 use highwater_scenario::model::Scenario;
+use highwater_scenario::own_cluster::ClusterShape;
 use highwater_scenario::sweep::Position;
 use highwater_scenario::{Settings, Timeline};
 use serde::{Deserialize, Serialize};
@@ -24,6 +26,14 @@ pub struct Setup {
     #[serde(with = "AcksDefinition")]
     pub(crate) weakest_acks: Acks,
     pub is_tiered: bool,
+    /// The racks that have brokers, and all racks.
+    pub(crate) racks: [u8; 2],
+    /// With 0, the controller can't fail.
+    pub(crate) controllers: u8,
+    /// The `retries` that the script sets for its traffic.
+    pub(crate) retries: Option<u32>,
+    /// Whether the script turns `enable.idempotence` off.
+    pub(crate) disables_idempotence: bool,
     /// A digest of all settings but the replication factor and the minimum.
     pub(crate) others: u32,
 }
@@ -45,6 +55,10 @@ impl Default for Setup {
             acks: Acks::All,
             weakest_acks: Acks::All,
             is_tiered: false,
+            racks: [0; 2],
+            controllers: 0,
+            retries: None,
+            disables_idempotence: false,
             others: 0,
         }
     }
@@ -64,8 +78,13 @@ impl Setup {
             .hash(&mut others);
         let mut topic = position(&settings);
         topic.unclean &= run.last_clusters().source().kafka().supports_unclean_setting();
+        let shape = ClusterShape::of(scenario);
         Setup {
             topic,
+            racks: [shape.racks, shape.racks + shape.tie_breakers].map(|count| count as u8),
+            controllers: shape.controllers as u8,
+            retries: shape.producer.retries,
+            disables_idempotence: shape.producer.idempotence == Some(Idempotence::Off),
             target: run.pair().map(target_position),
             acks,
             weakest_acks: run.weakest_acks(),

@@ -9,6 +9,11 @@ use highwater_scenario::Settings;
 use highwater_scenario::model::Scenario;
 use highwater_scenario::settings::Setting;
 
+use super::cluster;
+
+/// A scenario, and the settings under which it is played.
+pub(super) type Played<'a> = (&'a Scenario, &'a Settings);
+
 /// The settings that differ, by Kafka's names.
 #[must_use]
 #[doc(hidden)]
@@ -18,7 +23,12 @@ pub fn differing_settings(
     now: &Settings,
     lang: Lang,
 ) -> String {
-    let changed = differing(scenario, before, now, |_| false, by_kafka_name);
+    long_settings((scenario, before), (scenario, now), lang)
+}
+
+/// The same for two runs, whose clusters can differ too.
+pub(super) fn long_settings(before: Played<'_>, now: Played<'_>, lang: Lang) -> String {
+    let changed = differing(before, now, |_| false, by_kafka_name, lang);
     if changed.is_empty() {
         Label::TheseSettings.text(lang).to_owned()
     } else {
@@ -31,18 +41,18 @@ pub(super) type Mixed = Vec<(Setting, Vec<u32>)>;
 
 /// The settings that differ, in as few words as a heading has room for.
 pub(super) fn short_settings(
-    scenario: &Scenario,
-    (before, mixed_before): (&Settings, &Mixed),
-    (now, mixed): (&Settings, &Mixed),
+    (other, mixed_before): (Played<'_>, &Mixed),
+    (own, mixed): (Played<'_>, &Mixed),
     lang: Lang,
 ) -> String {
+    let ((_, before), (scenario, now)) = (other, own);
     let values =
         |mixed: &Mixed, setting| mixed.iter().find(|it| it.0 == setting).map(|it| it.1.clone());
     let also = |setting| {
         before.get(setting).or(now.get(setting)).is_some()
             && values(mixed_before, setting) != values(mixed, setting)
     };
-    let are_several = differing(scenario, before, now, also, by_kafka_name).len() > 1;
+    let are_several = differing(other, own, also, by_kafka_name, lang).len() > 1;
     let replicas = scenario.effective_settings(now).replication_factor().unwrap_or(u8::MAX);
     let name = |setting: Setting, value: u32| {
         let write = |value: u32| match setting {
@@ -81,7 +91,7 @@ pub(super) fn short_settings(
             _ => format!("{}={text}", setting.row().name),
         }
     };
-    let names = differing(scenario, before, now, also, name);
+    let names = differing(other, own, also, name, lang);
     if names.is_empty() { result::unset(lang) } else { names.join(", ") }
 }
 
@@ -90,13 +100,13 @@ fn by_kafka_name(setting: Setting, value: u32) -> String {
 }
 
 fn differing(
-    scenario: &Scenario,
-    before: &Settings,
-    now: &Settings,
+    (scenario_before, before): Played<'_>,
+    (scenario, now): Played<'_>,
     also: impl Fn(Setting) -> bool,
     name: impl Fn(Setting, u32) -> String,
+    lang: Lang,
 ) -> Vec<String> {
-    let named = |settings: &Settings| {
+    let named = |scenario: &Scenario, settings: &Settings| {
         let lag = settings.config(scenario).timings.replica_lag_time_max;
         // The script has an `acks` for each write, so it is named only where it is overridden or a client weakens it.
         let effective = scenario.effective_settings(&settings.in_force(scenario));
@@ -104,11 +114,16 @@ fn differing(
             effective.acks().filter(|it| settings.client().is_some() && *it != Acks::All);
         effective.with_acks(settings.acks().or(of_client)).with_replica_lag_time_max(Some(lag))
     };
-    let (before, now) = (named(before), named(now));
-    let kafka = Some(now.kafka(scenario)).filter(|kafka| *kafka != before.kafka(scenario));
+    let (before, now) = (named(scenario_before, before), named(scenario, now));
+    let kafka = Some(now.kafka(scenario)).filter(|kafka| *kafka != before.kafka(scenario_before));
     let others = now.iter().filter(|(setting, value)| {
         !setting.is_of_version() && (before.get(*setting) != Some(*value) || also(*setting))
     });
     let others = others.map(|(setting, value)| name(setting, value));
-    kafka.map(|it| format!("Kafka {}", it.label())).into_iter().chain(others).collect()
+    let kafka = kafka.map(|it| format!("Kafka {}", it.label()));
+    kafka
+        .into_iter()
+        .chain(cluster::differing(scenario_before, scenario, lang))
+        .chain(others)
+        .collect()
 }

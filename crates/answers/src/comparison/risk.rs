@@ -8,9 +8,9 @@ use highwater_scenario::Settings;
 use highwater_scenario::link::Link;
 use highwater_scenario::sweep::Position;
 
-use crate::assessment::Assessment;
+use crate::assessment::{Assessment, Setup};
 
-/// A way to lose records that one run's settings allow, and the other's do not.
+/// A harm that one run's settings or cluster allow, and the other's do not.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Risk {
     /// The producer waits only for these `acks`.
@@ -21,6 +21,10 @@ pub enum Risk {
     RemoteStorage,
     /// The topic in a mirror's target has weaker settings.
     WeakerTarget,
+    FewerRacks,
+    FewerControllers(u8),
+    FewerRetries,
+    NoIdempotence,
 }
 
 /// A failure of the playground that loses records under the weaker of two settings, and none under the stronger.
@@ -66,7 +70,25 @@ impl Risk {
             .chain(Risk::of_topic(own.topic, theirs.topic))
             .chain((own.is_tiered && !theirs.is_tiered).then_some(Risk::RemoteStorage))
             .chain(has_weaker_target.then_some(Risk::WeakerTarget))
+            .chain(Risk::of_cluster(&own, &theirs))
             .collect()
+    }
+
+    fn of_cluster(own: &Setup, other: &Setup) -> impl Iterator<Item = Risk> + use<> {
+        let has_fewer_racks =
+            own.racks.iter().zip(other.racks).any(|(own, other)| *own.max(&1) < other);
+        let has_fewer_retries =
+            own.retries.is_some_and(|count| other.retries.is_none_or(|other| count < other));
+        let risks = [
+            has_fewer_racks.then_some(Risk::FewerRacks),
+            (1..other.controllers)
+                .contains(&own.controllers)
+                .then_some(Risk::FewerControllers(own.controllers)),
+            has_fewer_retries.then_some(Risk::FewerRetries),
+            (own.disables_idempotence && !other.disables_idempotence && own.retries != Some(0))
+                .then_some(Risk::NoIdempotence),
+        ];
+        risks.into_iter().flatten()
     }
 
     fn of_topic(own: Position, other: Position) -> impl Iterator<Item = Risk> {
@@ -99,7 +121,11 @@ impl Risk {
             Risk::FewerReplicas(_)
             | Risk::LowerMinimum(_)
             | Risk::RemoteStorage
-            | Risk::WeakerTarget => return None,
+            | Risk::WeakerTarget
+            | Risk::FewerRacks
+            | Risk::FewerControllers(_)
+            | Risk::FewerRetries
+            | Risk::NoIdempotence => return None,
         };
         Some(Example { failure, weaker, stronger })
     }
@@ -115,6 +141,11 @@ impl Risk {
             Risk::LowerMinimum(1) => words::risk_of_minimum_one(lang),
             Risk::LowerMinimum(count) => words::risk_of_minimum(lang, count),
             Risk::UncleanElection => words::risk_of_unclean(lang),
+            Risk::FewerRacks => words::risk_of_racks(lang),
+            Risk::FewerControllers(1) => words::risk_of_one_controller(lang),
+            Risk::FewerControllers(_) => words::risk_of_controllers(lang),
+            Risk::FewerRetries => words::risk_of_retries(lang),
+            Risk::NoIdempotence => words::risk_of_no_idempotence(lang),
             Risk::RemoteStorage => tiers::risk(lang),
             Risk::WeakerTarget => mirror::fewer_replicas(lang),
         }

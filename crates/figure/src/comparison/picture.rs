@@ -10,14 +10,13 @@ use highwater_scene::sketch::lines;
 use highwater_scene::sketch::travel::Flight;
 use highwater_scene::stage::{HEADING, Stage};
 use highwater_scene::{SceneSnapshot, svg};
-use highwater_storyboard::Which;
 use highwater_storyboard::label::Severity;
-use highwater_storyboard::result::{Side, availability};
+use highwater_storyboard::moments::RunMoment;
+use highwater_storyboard::result::availability;
 
 use super::ComparedTakes;
 use crate::Take;
-use crate::picture::to_svg;
-use crate::take::ShotText;
+use crate::picture::{marking, to_svg};
 
 /// A narrower figure is taller, and has one run above the other.
 const STACKED_BELOW: i32 = 518;
@@ -29,8 +28,8 @@ const HEADING_TEXT: i32 = 14;
 /// One run at one moment, and its place in the picture.
 struct Pane<'a> {
     take: &'a Take,
-    /// Its part of the result, in the scene that shows that.
-    side: Option<&'a Side>,
+    /// The moment that the run has reached.
+    moment: Option<&'a RunMoment>,
     snapshot: SceneSnapshot,
     /// The top left corner of its heading.
     at: (i32, i32),
@@ -59,12 +58,11 @@ impl Pane<'_> {
         subject.controller = false;
         let is_compact = self.is_stacked && self.take.timeline().model().details().is_empty();
         subject.consumer &= !is_compact || !self.is_result;
-        let record = [self, other].into_iter().find_map(|pane| pane.side?.record.as_ref());
         let diagram = Diagram::of(&self.snapshot, &subject, self.size, lang)
             .offsets(self.take.course)
             .with_replica_details(self.take.has_replica_details)
-            .aligned_with(Some(&other.snapshot))
-            .marking(record.map(|it| &*it.name));
+            .aligned_with(Some(&other.snapshot));
+        let diagram = marking(diagram, self.moment);
         if is_compact { diagram.compact() } else { diagram.with_room_for_details() }
     }
 }
@@ -74,7 +72,7 @@ fn each_with_other<T>([before, now]: &[T; 2]) -> impl Iterator<Item = (&T, &T)> 
 }
 
 fn is_result(take: &Take, scene: usize) -> bool {
-    take.scenes().get(scene).is_some_and(|shot| matches!(shot.said, ShotText::Result(_)))
+    take.result_scene() == Some(scene)
 }
 
 fn bottom(panes: &[Pane<'_>; 2]) -> i32 {
@@ -88,7 +86,7 @@ fn least_height(take: &Take, scene: usize, size: PictureSize) -> i32 {
     let snapshot = take.snapshot(scene, usize::MAX);
     let pane = Pane {
         take,
-        side: None,
+        moment: None,
         snapshot,
         at: (0, 0),
         size: PictureSize { height: 0, ..size },
@@ -110,9 +108,6 @@ impl ComparedTakes {
         let is_stacked = room.width < STACKED_BELOW;
         let stage = Stage { size: room, has_two: true, has_details: false };
         let heights = stage.heights(takes.map(|take| least_height(take, scene, room)));
-        let has_arrived =
-            |take: &&Take| take.positions(scene, beat).1 == take.positions(scene, usize::MAX).1;
-        let shows_result = scene == self.result_scene && takes.iter().all(has_arrived);
         [0, 1].map(|run| {
             let (take, half) = (takes[run], room.width / 2);
             let (at, size) = if is_stacked {
@@ -126,20 +121,8 @@ impl ComparedTakes {
                     PictureSize { width: half, height: (room.height - HEADING).max(0) },
                 )
             };
-            let which = [Which::Before, Which::Now][run];
-            let side = self.result.side(which).filter(|_| shows_result);
-            // The run before can be in the middle of a time that it skips.
-            let needs_own_scene = |side: &&Side| {
-                side.record.is_some()
-                    || which == Which::Before
-                        && take.timeline().last().has_sizes()
-                        && side.position == take.positions(scene, beat).1
-            };
-            let snapshot = side
-                .filter(needs_own_scene)
-                .and_then(|_| self.result.scene(which, takes.map(Take::timeline), &[]))
-                .unwrap_or_else(|| take.snapshot(scene, beat));
-            Pane { take, side, snapshot, at, size, is_stacked, is_result: is_result(take, scene) }
+            let (moment, snapshot) = (take.reached_moment(scene, beat), take.snapshot(scene, beat));
+            Pane { take, moment, snapshot, at, size, is_stacked, is_result: is_result(take, scene) }
         })
     }
 
@@ -198,7 +181,7 @@ impl ComparedTakes {
     ) -> [Option<ResultLine>; 2] {
         let shown =
             panes.each_ref().map(|pane| (pane.take.timeline(), pane.take.positions(scene, beat).1));
-        if panes[1].side.is_some() {
+        if panes.iter().all(|pane| pane.is_result && pane.moment.is_some()) {
             return self.result.headings(shown, lang).map(|mut lines| lines.pop());
         }
         let is_comparable = self.change.comparison.not_comparable.is_none();

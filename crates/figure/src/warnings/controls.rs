@@ -5,10 +5,13 @@ use std::rc::Rc;
 use highwater_answers::assessment::Measure;
 use highwater_answers::comparison::{Comparison, NotComparable};
 use highwater_answers::notices;
+use highwater_engine::ledger::ProduceOutcome;
 use highwater_phrase::{Lang, author};
 use highwater_scenario::budget::WORK_MAX;
+use highwater_scenario::condition::Claim;
+use highwater_scenario::roles::{Guard, TemplateKind};
 use highwater_scenario::settings::Setting;
-use highwater_scenario::{Settings, Timeline};
+use highwater_scenario::{Action, Settings, Timeline};
 
 use super::script;
 use crate::controls::{moves, played_values};
@@ -144,8 +147,12 @@ impl Check {
         let Some(reason) = comparison.not_comparable else {
             let waits_longer = before.faults().duration.abs_diff(now.faults().duration) >= 60_000
                 && comparison.differs_in(Measure::WithoutWrites)
-                && [comparison.before, comparison.now].iter().all(|run| run.waits_for().is_none());
+                && ([comparison.before, comparison.now]
+                    .iter()
+                    .all(|run| run.waits_for().is_none())
+                    || delays_last_fault(before, now));
             return skipped
+                .or_else(|| other_error([before, now], lang))
                 .or_else(|| waits_longer.then(|| (first_fault, author::unequal_waits(lang))));
         };
         let ended = notices::errors_by_line(now, lang).into_iter().next();
@@ -163,6 +170,39 @@ impl Check {
         };
         Some((line, author::not_comparable(lang, message)))
     }
+}
+
+/// Whether the last fault comes at least a minute earlier or later in the second run.
+fn delays_last_fault(before: &Timeline, now: &Timeline) -> bool {
+    let time = |run: &Timeline| {
+        let line = run.fault_lines().pop();
+        let fault = run.executed().iter().rfind(|executed| Some(executed.line) == line);
+        fault.map_or(0, |fault| run.time_at(fault.position))
+    };
+    // Only a full recording has the times of its positions.
+    Timeline::run(Rc::clone(now.model()), *now.settings())
+        .is_ok_and(|now| time(before).abs_diff(time(&now)) >= 60_000)
+}
+
+/// A caption that `if refused` shows in both runs, although the write fails with another error in the second.
+fn other_error([before, now]: [&Timeline; 2], lang: Lang) -> Option<(u32, String)> {
+    let error = |run: &Timeline, name: &str| {
+        let ledger = run.last().ledger();
+        match ledger.batch(ledger.by_name(name)?).outcome {
+            ProduceOutcome::Refused(error) => Some(error.name()),
+            _ => None,
+        }
+    };
+    let is_shown =
+        |line| now.captions().any(|caption| caption.line == line && caption.text.is_some());
+    now.model().script().iter().filter(|statement| is_shown(statement.line)).find_map(|statement| {
+        let Action::Template(template) = &statement.action else { return None };
+        let TemplateKind::Say(_, Guard::If(condition)) = &template.kind else { return None };
+        let Claim::Refused(record, None) = &condition.claim else { return None };
+        let (written, moved) = (error(before, &record.batch)?, error(now, &record.batch)?);
+        (written != moved)
+            .then(|| (statement.line, author::other_error(lang, &*record.batch, moved, written)))
+    })
 }
 
 /// A script without a fault can be about storage, or about the time that an ack takes.

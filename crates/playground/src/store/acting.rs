@@ -6,6 +6,7 @@ use highwater_scenario::history;
 use highwater_scenario::model::Scenario;
 use highwater_scenario::recording::{Frame, FrameCause};
 
+use super::shaping::Replay;
 use super::{Notice, Store};
 use crate::actions::{Action, crash_in_next_write};
 
@@ -31,9 +32,9 @@ impl Store {
             }
             Action::Extend(command) => {
                 let history = with(vec![highwater_scenario::Action::Command(command)]);
-                self.replay_changed(
-                    history.and_then(|it| it.on_changed_cluster(None, &self.choices.settings)),
-                )
+                let changed =
+                    history.and_then(|it| it.on_changed_cluster(None, &self.choices.settings));
+                self.replay_changed(changed, None, true)
             }
             action => {
                 let commands =
@@ -56,12 +57,20 @@ impl Store {
             self.notice = Some(Notice::Text(Text::NoHistory));
             return false;
         };
-        self.replay(scenario.into(), &text, self.choices.settings, self.choices.cluster.clone())
+        let cluster = self.choices.cluster.clone();
+        let replay = Replay {
+            text: &text,
+            settings: self.choices.settings,
+            cluster,
+            before: self.drawn_before(),
+            is_made_by_hand: true,
+        };
+        self.replay(scenario.into(), replay)
     }
 
     /// Issues commands from a position on, until one is refused. Returns whether any was accepted.
     fn issue(&mut self, commands: Vec<Command>, start: usize) -> bool {
-        let (mut position, before) = (start, self.before_settings());
+        let (mut position, before) = (start, self.drawn_before());
         let result: Result<(), Refusal> = commands.into_iter().try_for_each(|command| {
             let command = command.on(self.runs.now.shown());
             position = self.runs.now.act(position, command)?;

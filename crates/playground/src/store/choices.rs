@@ -91,7 +91,7 @@ impl Choices {
 
     /// The second run skips time as the present one does.
     pub(super) fn before_to_play(&self) -> Option<Before> {
-        let before = self.before?;
+        let before = self.before.clone()?;
         Some(Before { settings: before.settings.with_fast_forward(self.fast_forward), ..before })
     }
 
@@ -107,8 +107,8 @@ impl Choices {
     pub(super) fn has_same_scripted_runs(&self, other: &Choices) -> bool {
         Rc::ptr_eq(&self.scenario, &other.scenario)
             && self.run_settings() == other.run_settings()
-            && (self.before, self.site, self.is_finding)
-                == (other.before, other.site, other.is_finding)
+            && (&self.before, self.site, self.is_finding)
+                == (&other.before, other.site, other.is_finding)
             && self.cluster.as_ref().map(Rc::as_ptr) == other.cluster.as_ref().map(Rc::as_ptr)
     }
 
@@ -141,7 +141,7 @@ impl Choices {
 
     /// Without a second run, a sentence compares the run with the usual settings.
     pub(super) fn or_beside_usual(self) -> Choices {
-        let usual = Before { settings: self.usual_settings(), is_drawn: false };
-        Choices { before: self.before.or(Some(usual)), ..self }
+        let usual = Before { settings: self.usual_settings(), cluster: None, is_drawn: false };
+        Choices { before: Some(self.before.clone().unwrap_or(usual)), ..self }
     }
 }

@@ -1,4 +1,4 @@
-//! The run under the settings before a change.
+//! The run before a change of the settings or of the cluster.
 
 use std::rc::Rc;
 
@@ -31,13 +31,28 @@ impl Store {
         self.before_run().map(user_settings)
     }
 
+    /// The settings and the cluster of the run that is drawn as "Before".
+    pub(super) fn drawn_before(&self) -> Option<Before> {
+        Some(Before {
+            settings: self.before_settings()?,
+            is_drawn: true,
+            ..self.choices.before.clone()?
+        })
+    }
+
+    /// Whether the run before has another cluster. A figure, a step and the table of failures compare only settings.
+    #[must_use]
+    pub fn compares_clusters(&self) -> bool {
+        self.choices.before.as_ref().is_some_and(|before| before.cluster.is_some())
+    }
+
     /// Applies the user's actions to the run before as well. They become part of the script, which both runs play.
-    pub(super) fn act_on_before(&mut self, before: Settings) {
+    pub(super) fn act_on_before(&mut self, before: Before) {
         let Some(choices) = self.with_actions_in_script() else {
             return self.notice = Some(Notice::Text(Text::NoHistory));
         };
         let time = self.runs.now.time_at(self.position);
-        self.choose(Choices { before: Some(Before::drawn(before)), ..choices });
+        self.choose(Choices { before: Some(before), ..choices });
         // With sizes, the script skips time that playback went through step by step.
         if self.runs.now.time_at(self.position) == time {
             self.go_to(self.position);
@@ -52,7 +67,8 @@ impl Store {
         let failure = self.derived.failure.and_then(|it| self.failure_named(it));
         let usual = failure
             .map_or_else(|| self.choices.usual_settings(), |it| it.settings(&self.reference()));
-        alternatives(&self.runs.now, usual, self.runs.before().map(user_settings), self.lang)
+        let previous = self.runs.before().filter(|_| !self.compares_clusters());
+        alternatives(&self.runs.now, usual, previous.map(user_settings), self.lang)
     }
 
     /// Shows two runs, unless they are shown already: with the previous settings, or else with the first alternative.
@@ -76,7 +92,7 @@ impl Store {
             return self.open_failure_beside(failure, self.dial_settings(), Some(before));
         }
         self.undo_stack.push(self.snapshot());
-        self.act_on_before(before);
+        self.act_on_before(Before::drawn(before));
         self.show_change();
     }
 

@@ -110,7 +110,7 @@ impl Store {
         if self.wants_advice {
             Some(Step::WhatToSet)
         } else {
-            self.before_run().and(self.step_of_settings())
+            self.before_run().filter(|_| !self.compares_clusters()).and(self.step_of_settings())
         }
     }
 

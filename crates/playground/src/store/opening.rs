@@ -67,7 +67,9 @@ pub(super) fn open(asked: &Link, file: Option<&str>) -> Opened {
     {
         let notice = (!link.notes.is_empty()).then_some(Notice::BrokenLink(link.notes));
         let choices = Choices {
-            before: link.before.map(Before::drawn),
+            before: link
+                .before
+                .map(|settings| Before { cluster: link.before_cluster, ..Before::drawn(settings) }),
             site: link.shown,
             ..Choices::of(source, text, &timeline)
         };

@@ -40,12 +40,7 @@ impl Store {
         if !self.wants_prevention || !self.can_ask_for_prevention() {
             return None;
         }
-        let mut remedies = remedies(&self.runs.now, &self.choices.settings, &self.result()?.cause);
-        // Weaker settings can only escape a loss by luck.
-        if self.derived.assessment.harms_records() {
-            remedies.retain(|remedy| !remedy.weakens_durability());
-        }
-        Some(remedies)
+        Some(remedies(&self.runs.now, &self.choices.settings, &self.result()?.cause))
     }
 
     /// The name of what some settings change.

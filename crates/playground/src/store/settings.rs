@@ -48,7 +48,7 @@ impl Store {
 
     /// The controls' settings before the last change, unless that was taken back.
     pub(super) fn dial_settings_before(&self) -> Option<Settings> {
-        let before = self.runs.before()?;
+        let before = self.runs.before().filter(|_| !self.compares_clusters())?;
         Some(self.explicit(before)).filter(|before| *before != self.dial_settings())
     }
 

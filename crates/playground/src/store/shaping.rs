@@ -1,13 +1,15 @@
-//! Changing the cluster: the history becomes a new text, which is replayed up to the same moment.
+//! Changing the cluster: the history becomes a new text, which is replayed beside the cluster before the change.
 
 use std::mem::{Discriminant, discriminant};
 use std::rc::Rc;
 
 use highwater_phrase::playground::Text;
+use highwater_scenario::failures::{Failure, HEALTHY};
 use highwater_scenario::model::Scenario;
-use highwater_scenario::own_cluster::{ChangedCluster, ClusterChange, Load};
+use highwater_scenario::own_cluster::{ChangedCluster, ClusterChange, ClusterShape, Load};
 use highwater_scenario::settings::Setting;
 use highwater_scenario::{Settings, Timeline};
+use highwater_storyboard::faults::has_fault;
 use highwater_storyboard::runs::Before;
 
 use super::choices::own_cluster;
@@ -20,8 +22,34 @@ pub(super) struct Drag {
     control: Discriminant<ClusterChange>,
     history: Rc<Scenario>,
     settings: Settings,
+    /// The failure that was shown.
+    failure: Option<Failure>,
+    /// The run that each value is compared with.
+    before: Option<Before>,
     /// The run that its last value made.
     run: u64,
+}
+
+impl Drag {
+    fn changed(&self, change: ClusterChange) -> Option<ChangedCluster> {
+        let mut changed = self.history.on_changed_cluster(Some(change), &self.settings)?;
+        // A failure is placed on each cluster anew: the rack that fails is that of the first replica.
+        if let Some(failure) = self.failure.filter(|_| changed.dropped == 0) {
+            changed.text = failure.on(&changed.scenario).to_string();
+            changed.scenario = Scenario::parse(&changed.text).ok()?;
+        }
+        Some(changed)
+    }
+}
+
+/// The choices with which another text takes the place of the present one.
+pub(super) struct Replay<'a> {
+    pub(super) text: &'a str,
+    pub(super) settings: Settings,
+    /// The cluster that the failures are played on.
+    pub(super) cluster: Option<Rc<Scenario>>,
+    pub(super) before: Option<Before>,
+    pub(super) is_made_by_hand: bool,
 }
 
 impl Store {
@@ -47,7 +75,7 @@ impl Store {
             }
             return;
         }
-        let (control, before) = (discriminant(&change), self.snapshot());
+        let (control, snapshot) = (discriminant(&change), self.snapshot());
         let (was_held, load) = (self.is_held(), Load::of(&self.choices.scenario));
         let is_slider = matches!(
             change,
@@ -65,50 +93,87 @@ impl Store {
             .clone()
             .filter(|it| is_slider && (it.control, it.run) == (control, self.run));
         let is_new = continued.is_none();
-        let drag = continued.or_else(|| {
-            let history = Rc::new(Scenario::parse(self.derived.history.as_ref()?).ok()?);
-            Some(Drag { control, history, settings: self.choices.settings, run: self.run })
-        });
-        let changed =
-            drag.as_ref().and_then(|it| it.history.on_changed_cluster(Some(change), &it.settings));
+        let drag = continued.or_else(|| self.start_drag(change));
+        let changed = drag.as_ref().and_then(|drag| drag.changed(change));
         let present = (self.derived.history.as_deref(), self.choices.settings);
         if changed.as_ref().is_some_and(|it| (Some(&*it.text), it.settings) == present) {
             return;
         }
-        if !self.replay_changed(changed) {
+        let compared = drag.as_ref().and_then(|drag| drag.before.clone());
+        if !self.replay_changed(changed, compared, self.runs.result().is_none()) {
             return;
         }
-        if was_held && Load::of(&self.choices.scenario) != load {
+        let has_other_load = Load::of(&self.choices.scenario) != load;
+        if was_held && (is_slider || has_other_load) {
             self.go_to_result();
+        } else if !is_slider && !has_other_load && self.result().is_some() {
+            self.show_change();
         }
         if is_new {
-            self.undo_stack.push(before);
+            self.undo_stack.push(snapshot);
         }
         self.shape_drag = drag.map(|drag| Drag { run: self.run, ..drag });
     }
 
+    fn start_drag(&self, change: ClusterChange) -> Option<Drag> {
+        let history = Rc::new(Scenario::parse(self.derived.history.as_ref()?).ok()?);
+        let failure = self.derived.failure.filter(|name| *name != HEALTHY).and_then(Failure::named);
+        let settings = self.choices.settings;
+        let mut before = self.drawn_before().unwrap_or(Before::drawn(settings));
+        // While nothing has failed, a change only sets the cluster up.
+        let is_compared = self.runs.now.is_live() && has_fault(&self.runs.now);
+        if is_compared && before.cluster.is_none() {
+            // More consumers are compared with a group of one.
+            let needs_group =
+                matches!(change, ClusterChange::Consumers(_)) && history.group().is_none();
+            let first = needs_group.then_some(ClusterChange::Consumers(1));
+            if let Some(present) = history.on_changed_cluster(first, &before.settings) {
+                (before.cluster, before.settings) =
+                    (Some(Rc::new(present.scenario)), present.settings);
+            }
+        }
+        let (control, before) = (discriminant(&change), is_compared.then_some(before));
+        Some(Drag { control, history, settings, failure, before, run: self.run })
+    }
+
     /// Shows the present moment on a changed cluster, which the failures are played on too. Returns whether it could.
-    pub(super) fn replay_changed(&mut self, changed: Option<ChangedCluster>) -> bool {
+    /// The run is drawn beside `compared` if their clusters can be compared.
+    pub(super) fn replay_changed(
+        &mut self,
+        changed: Option<ChangedCluster>,
+        compared: Option<Before>,
+        is_made_by_hand: bool,
+    ) -> bool {
         let Some(ChangedCluster { scenario, text, settings, dropped }) = changed else {
             self.notice = Some(Notice::Text(Text::NoHistory));
             return false;
         };
         let scenario = Rc::new(scenario);
-        let is_played = self.replay(Rc::clone(&scenario), &text, settings, own_cluster(&scenario));
+        let is_other_cluster = |cluster: &Scenario| {
+            cluster.has_comparable_cluster(&scenario)
+                && ClusterShape::of(cluster) != ClusterShape::of(&scenario)
+        };
+        let before = match compared {
+            Some(before) if before.cluster.as_deref().is_some_and(is_other_cluster) => Some(before),
+            // Otherwise a run that is drawn as "Before" moves to the new cluster with its settings.
+            _ => self.drawn_before().map(|before| {
+                let former = before.cluster.as_ref().unwrap_or(&self.choices.scenario);
+                let moved = before.settings.with_kafka(before.settings.kafka(former));
+                Before::drawn(moved.with_brokers(settings.brokers()).without_defaults(&scenario))
+            }),
+        };
+        let cluster = own_cluster(&scenario);
+        let is_played = self
+            .replay(scenario, Replay { text: &text, settings, cluster, before, is_made_by_hand });
         if is_played {
             self.notice = (dropped > 0).then_some(Notice::Dropped(dropped));
         }
         is_played
     }
 
-    /// Shows the present moment of another text, with the failures on `cluster`. Returns whether it could.
-    pub(super) fn replay(
-        &mut self,
-        scenario: Rc<Scenario>,
-        text: &str,
-        settings: Settings,
-        cluster: Option<Rc<Scenario>>,
-    ) -> bool {
+    /// Shows the present moment of another scenario. Returns whether it could.
+    pub(super) fn replay(&mut self, scenario: Rc<Scenario>, replay: Replay<'_>) -> bool {
+        let Replay { text, settings, cluster, before, is_made_by_hand } = replay;
         let had_sizes = self.runs.now.last_clusters().has_sizes();
         let (time, was_playing) = (self.clock.now(), self.is_playing);
         let Ok(timeline) = Timeline::run(scenario, settings) else {
@@ -118,16 +183,11 @@ impl Store {
         if self.refuses(&timeline) {
             return false;
         }
-        let before = self.before_settings().map(|it| {
-            it.with_kafka(it.kafka(&self.choices.scenario))
-                .with_brokers(settings.brokers())
-                .without_defaults(timeline.model())
-        });
         let choices = Choices {
-            before: before.map(Before::drawn),
+            before,
             site: self.choices.site,
             cluster,
-            is_made_by_hand: true,
+            is_made_by_hand,
             ..Choices::of(Source::OwnText, text.into(), &timeline)
         };
         self.take(Opened { choices, timeline, notice: None, at: 0 });

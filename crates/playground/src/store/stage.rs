@@ -126,7 +126,12 @@ impl Store {
         match self.before_settings() {
             _ if self.runs.now.pair().is_some_and(|it| it.has_failed_over()) => true,
             _ if self.result().is_some_and(|result| result.cause.is_about_group()) => true,
-            Some(before) => group(&before) != group(&self.choices.settings),
+            Some(before) => {
+                let consumers =
+                    |which| self.runs.run(which).model().group().map(|group| group.consumers);
+                group(&before) != group(&self.choices.settings)
+                    || consumers(Which::Before) != consumers(Which::Now)
+            }
             None if self.derived.failure.is_none() => true,
             None => !(self.is_fitted() && self.is_narrow() && self.result().is_some()),
         }
@@ -156,15 +161,10 @@ impl Store {
             (_, before) => (&scenes.now, before.as_ref()),
         };
         let diagram = self.diagram(own, height).aligned_with(other);
-        let Some(moment) = self.moment().and_then(|moment| moment.of(which)) else {
-            return diagram;
-        };
-        let marks = moment.marks();
-        diagram
-            .marking(moment.record.as_deref())
-            .marking_brokers(marks.brokers)
-            .marking_isr(marks.isr)
-            .marking_high_watermark(marks.high_watermark)
+        match self.moment().and_then(|moment| moment.of(which)) {
+            Some(moment) => moment.mark_in(diagram),
+            None => diagram,
+        }
     }
 
     /// What the picture of a run shows.

@@ -1,11 +1,11 @@
-//! The moments, the result and the cause of one run or two, with their sentences.
+//! The moments, the result, the cause and the remarks of one run or two, with their sentences.
 
 use highwater_answers::assessment::Assessment;
 use highwater_phrase::Lang;
 use highwater_protocol::lag::Millis;
 use highwater_scenario::Timeline;
-use highwater_storyboard::Storyboard;
 use highwater_storyboard::moments::RunMoment;
+use highwater_storyboard::{Remark, Storyboard};
 use serde::Serialize;
 
 use crate::version::Version;
@@ -15,6 +15,7 @@ pub(crate) struct StoryboardReport {
     moments: Vec<MomentEntry>,
     result: Sentences,
     cause: Option<CauseEntry>,
+    remarks: Vec<Sentences>,
 }
 
 #[derive(Serialize)]
@@ -58,7 +59,11 @@ pub(crate) fn of(storyboard: &Storyboard) -> StoryboardReport {
             .map(|(moment, run)| Box::new(entry(&moment, run))),
         ..entry(&moment.now, storyboard.now())
     });
+    let outcome = storyboard.assessment().outcome;
+    let [en, ko] =
+        [Lang::En, Lang::Ko].map(|lang| storyboard.remarks(&Remark::ALL, &outcome, lang));
     StoryboardReport {
+        remarks: en.into_iter().zip(ko).map(|(en, ko)| Sentences { en, ko }).collect(),
         moments: moments.collect(),
         result: Sentences::of(&|lang| storyboard.result_sentence(lang)),
         cause: storyboard.cause().map(|cause| CauseEntry {

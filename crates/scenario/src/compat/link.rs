@@ -36,6 +36,7 @@ impl RunLink {
     fn model(&self) -> Link {
         let RunLink { slug, overrides, text, deeds, at, notes } = self.clone();
         Link {
+            before_cluster: None,
             slug,
             settings: overrides.into(),
             before: None,

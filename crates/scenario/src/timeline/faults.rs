@@ -12,6 +12,8 @@ use serde::{Deserialize, Serialize};
 
 use super::Timeline;
 use crate::outcome::user_partitions;
+use crate::roles::BrokerRef;
+use crate::script::Action;
 
 #[derive(Clone, Copy, PartialEq, Eq, Hash)]
 enum Fault {
@@ -47,6 +49,10 @@ pub struct Faults {
     by_count: u32,
     /// That digest, but without the number where a fault hit every broker.
     by_extent: u32,
+    /// `by_count`, but with one fault for a rack that stops.
+    by_rack: u32,
+    /// A digest of the scenario's machines and racks.
+    layout: u32,
     /// Whether there are faults, and all are on brokers without a replica.
     pub spare_replicas: bool,
     /// When the script ended.
@@ -54,11 +60,12 @@ pub struct Faults {
 }
 
 impl Faults {
-    /// Whether each fault hit as many machines in both runs, or all of them. A failure that misses every replica is
-    /// not the same as one that hits.
+    /// Whether each fault hit as many machines in both runs, or all of them. In two different clusters, it is enough that
+    /// a rack stops in both. A failure that misses every replica is not the same as one that hits.
     #[must_use]
     pub fn are_like(self, other: Faults) -> bool {
-        (self.by_count == other.by_count || self.by_extent == other.by_extent)
+        let stop_same_racks = self.layout != other.layout && self.by_rack == other.by_rack;
+        (self.by_count == other.by_count || self.by_extent == other.by_extent || stop_same_racks)
             && self.spare_replicas == other.spare_replicas
     }
 }
@@ -69,15 +76,28 @@ impl Timeline {
     #[must_use]
     pub fn faults(&self) -> Faults {
         let brokers = self.source().brokers().len();
-        let [mut by_count, mut by_extent] = [0; 2].map(StableHasher::new);
-        for (fault, count) in self.faults_by_line() {
-            let count = (fault != Fault::CutLinks).then_some(count);
-            (fault, count).hash(&mut by_count);
-            (fault, count.filter(|count| *count != brokers)).hash(&mut by_extent);
+        let [mut by_count, mut by_extent, mut by_rack, mut layout] = [0; 4].map(StableHasher::new);
+        let rack_lines = self.rack_lines();
+        for (line, faults) in self.faults_by_line().iter() {
+            let stops_rack = rack_lines.contains(line);
+            stops_rack.hash(&mut by_rack);
+            for &(fault, count) in faults {
+                let count = (fault != Fault::CutLinks).then_some(count);
+                (fault, count).hash(&mut by_count);
+                (fault, count.filter(|count| *count != brokers)).hash(&mut by_extent);
+                if !stops_rack {
+                    (fault, count).hash(&mut by_rack);
+                }
+            }
         }
+        let (scenario, deployment) = (self.model(), self.model().deployment());
+        (&scenario.brokers, &deployment.racks, &deployment.controller_racks.0).hash(&mut layout);
+        (scenario.controllers.voters().len(), deployment.is_combined).hash(&mut layout);
         Faults {
             by_count: by_count.finish() as u32,
             by_extent: by_extent.finish() as u32,
+            by_rack: by_rack.finish() as u32,
+            layout: layout.finish() as u32,
             spare_replicas: self.spares_replicas(),
             duration: self.script_duration,
         }
@@ -99,7 +119,7 @@ impl Timeline {
     }
 
     /// The faults of each line, and how often they happened.
-    fn faults_by_line(&self) -> Vec<(Fault, usize)> {
+    fn faults_by_line(&self) -> SmallMap<u32, Vec<(Fault, usize)>> {
         let mut lines: SmallMap<u32, Vec<(Fault, usize)>> = SmallMap::new();
         for executed in &self.played.executed {
             let Some(fault) = executed.action.command().and_then(Fault::of) else { continue };
@@ -109,7 +129,17 @@ impl Timeline {
                 None => faults.push((fault, 1)),
             }
         }
-        lines.values().flatten().copied().collect()
+        lines
+    }
+
+    /// The lines of the script that name a rack.
+    fn rack_lines(&self) -> Vec<u32> {
+        let statements = self.model().script.iter().filter(|statement| {
+            let Action::Template(template) = &statement.action else { return false };
+            let mut brokers = template.selectors.iter().flat_map(|selector| &selector.include);
+            brokers.any(|broker| matches!(broker, BrokerRef::Rack(_)))
+        });
+        statements.map(|statement| statement.line).collect()
     }
 
     fn spares_replicas(&self) -> bool {

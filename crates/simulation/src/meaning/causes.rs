@@ -88,6 +88,7 @@ fn was_made(evidence: &Evidence<'_>, decision: &Decision) -> Option<bool> {
         DecisionKind::NoAckRequested => batch?.acks == Acks::None && batch?.appends.len() <= 1,
         DecisionKind::AckedBeforeCopy => is_acked && batch?.acks == Acks::Leader && state.copies(record?).len() == 1,
         DecisionKind::AckedAfterCopies { copies } => is_acked && (batch?.acks == Acks::All || copies == 1) && state.isr(id).len() == copies && state.copies(record?).len() >= copies,
+        DecisionKind::AckedAcrossRacks(delay) => is_acked && batch?.acks == Acks::All && delay == state.deployment().rack_delay.0 && state.copies(record?).len() > 1,
         DecisionKind::SentAgain => is_acked && of_write.any(|fact| matches!(fact, Fact::ProduceSent { attempt: 2.., .. })),
         DecisionKind::NeverAcked => batch.is_some() && !is_acked,
         DecisionKind::WaitedFor(followers) => {
@@ -159,6 +160,12 @@ fn was_made(evidence: &Evidence<'_>, decision: &Decision) -> Option<bool> {
         DecisionKind::AppendedAgain { needs_acks_all } => batch?.appends.len() > 1 && batch?.numbered.is_none() && !(needs_acks_all && batch?.acks == Acks::All),
         DecisionKind::RetryRecognized => batch?.numbered.is_some() && of_write.any(|fact| matches!(fact, Fact::Recognized { .. })),
         DecisionKind::NotRetried(acks) => batch?.acks == acks && batch?.appends.len() == 1,
+        DecisionKind::RetriedUntilAck => is_acked && of_write.any(|fact| matches!(fact, Fact::ProduceSent { attempt: 2.., .. })),
+        DecisionKind::RetriesExhausted(limit) => {
+            let has_attempt = |wanted| evidence.has(|fact| matches!(*fact, Fact::ProduceSent { batch, attempt, .. } if (Some(batch), attempt) == (batch_id, wanted)));
+            !is_acked && !has_attempt(limit + 2) && (limit == 0 || has_attempt(limit + 1))
+        }
+        DecisionKind::CopiedLog { broker, size, .. } => state.has_process(broker) && !state.isr(id).contains(broker) && size > 0,
         DecisionKind::Relayed => facts.any(|fact| matches!(fact, Fact::EventRelayed { .. })),
         DecisionKind::NotRelayed => end.one_sided_events().any(|(event, _)| Some(event) == decision.record.as_ref()),
         DecisionKind::TransactionOpen => state.ledger().has_transactions(),

@@ -13,6 +13,7 @@ use highwater_phrase::Lang;
 use highwater_protocol::lag::Millis;
 use highwater_protocol::produce::Acks;
 use highwater_scenario::differences::{self, BatchFate, ProduceAnswer};
+use highwater_scenario::own_cluster::ProducerSetup;
 use highwater_scenario::{Difference, Timeline};
 use highwater_storyboard::result::RunResult;
 
@@ -73,7 +74,10 @@ fn is_compared(runs: [&Measured<'_>; 2], measure: Measure) -> bool {
         Measure::MetadataLost => true,
         _ if in_either(Measure::MetadataLost) => false,
         Measure::ConsumedRecordLost => !(in_both(Measure::Lost) && spares_weaker_run()),
-        Measure::ReadDelay => spared.evidence.run.weakest_acks() != Acks::All,
+        // The delay begins with an ack that has not waited for the ISR.
+        Measure::ReadDelay => spared.evidence.run.last().ledger().batches().any(|(_, batch)| {
+            batch.acks != Acks::All && matches!(batch.outcome, ProduceOutcome::Acked(_))
+        }),
         Measure::OneSided => spared.evidence.run.is_live() || !spares_weaker_run(),
         // A run in which no record has reached a consumer has no wait to compare.
         Measure::LongestWait => in_both(measure),
@@ -213,6 +217,24 @@ fn is_weaker(before: &Timeline, now: &Timeline, risk: Risk) -> bool {
             .pair()
             .zip(now.pair())
             .is_some_and(|(old, new)| old.target.config().topics != new.target.config().topics),
+        Risk::FewerRacks => {
+            let racks = |state: &Cluster| {
+                (state.deployment().distinct_racks().count(), state.deployment().racks.len())
+            };
+            let ((all, of_brokers), (all_before, of_brokers_before)) = (racks(&new), racks(&old));
+            all < all_before || of_brokers < of_brokers_before
+        }
+        Risk::FewerControllers(count) => {
+            new.voters().len() == usize::from(count) && new.voters().len() < old.voters().len()
+        }
+        Risk::FewerRetries => {
+            let [old, new] =
+                [before, now].map(|run| ProducerSetup::of(run.model()).retries.unwrap_or(u32::MAX));
+            new < old
+        }
+        Risk::NoIdempotence => {
+            now.last().ledger().batches().all(|(_, batch)| batch.numbered.is_none())
+        }
     }
 }
 

@@ -46,7 +46,13 @@ pub(super) fn settled(
             let state = run.state_at(position);
             let partition =
                 state.registration(id).filter(|partition| partition.leader.is_none())?;
-            let others = candidate.minus(partition.leader_candidates(state.elects_uncleanly(id)));
+            let eligible = partition.leader_candidates(state.elects_uncleanly(id));
+            // A broker that a reassignment has removed is no candidate, whether or not it was in sync.
+            let others = candidate
+                .minus(eligible)
+                .iter()
+                .filter(|broker| partition.replicas.contains(broker));
+            let others = BrokerSet::from_iter(others);
             let kind = DecisionKind::NotElected(others.iter().next()?);
             Some(Decision::new(
                 removal_from_elr(run, id, others, time).unwrap_or(kind),

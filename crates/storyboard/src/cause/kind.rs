@@ -18,6 +18,8 @@ pub enum DecisionKind {
     AckedAfterCopies {
         copies: usize,
     },
+    /// The leader responded when followers in racks with this delay had the record.
+    AckedAcrossRacks(Millis),
     /// The producer retried until it got an ack.
     SentAgain,
     NeverAcked,
@@ -125,6 +127,16 @@ pub enum DecisionKind {
     },
     RetryRecognized,
     NotRetried(Acks),
+    /// The producer got its ack after more retries than the other run allows.
+    RetriedUntilAck,
+    /// The producer gave up after so many retries, which is its limit.
+    RetriesExhausted(u32),
+    /// A follower began to copy so many bytes, at so many bytes per second.
+    CopiedLog {
+        broker: BrokerId,
+        size: u64,
+        rate: u64,
+    },
     /// The application's outbox sent the event again.
     Relayed,
     NotRelayed,
@@ -218,6 +230,7 @@ impl DecisionKind {
             Self::NoAckRequested
             | Self::AckedBeforeCopy
             | Self::AckedAfterCopies { .. }
+            | Self::AckedAcrossRacks(_)
             | Self::SentAgain
             | Self::NeverAcked
             | Self::WaitedFor(_)
@@ -260,6 +273,8 @@ impl DecisionKind {
             Self::AppendedAgain { .. }
             | Self::RetryRecognized
             | Self::NotRetried(_)
+            | Self::RetriedUntilAck
+            | Self::RetriesExhausted(_)
             | Self::Relayed
             | Self::NotRelayed => Question::Retry,
             Self::TransactionOpen
@@ -274,14 +289,16 @@ impl DecisionKind {
             | Self::StaleMajority
             | Self::Majority { .. }
             | Self::NoMajority { .. } => Question::Quorum,
-            Self::DisksLost(_) | Self::Unflushed(_) | Self::AlsoOn(_) | Self::Stored { .. } => {
-                Question::Copies
-            }
+            Self::DisksLost(_)
+            | Self::Unflushed(_)
+            | Self::AlsoOn(_)
+            | Self::Stored { .. }
+            | Self::CopiedLog { .. } => Question::Copies,
         }
     }
 
     /// Whether two answers differ at most in their numbers and nodes.
-    pub(super) fn is_like(self, other: DecisionKind) -> bool {
+    pub(crate) fn is_like(self, other: DecisionKind) -> bool {
         match (self, other) {
             (Self::Group(own), Self::Group(other)) => discriminant(&own) == discriminant(&other),
             _ => discriminant(&self) == discriminant(&other),
@@ -313,6 +330,7 @@ impl DecisionKind {
             | Self::FetchedWithOldEpoch(broker)
             | Self::TruncatedToLeader(broker)
             | Self::TruncatedAfterFencing(broker)
+            | Self::CopiedLog { broker, .. }
             | Self::SessionExpired { broker, .. } => BrokerSet::of(broker),
             Self::WaitedFor(brokers)
             | Self::NotEligible { running: brokers }

@@ -2,11 +2,12 @@
 
 use highwater_answers::assessment::Measure;
 use highwater_answers::comparison::Difference;
+use highwater_protocol::produce::Acks;
 use highwater_scenario::Timeline;
 
 use super::{
-    Decision, DecisionKind, Question, Scope, election, group, loss, outage, retry, transaction,
-    truncation,
+    Decision, DecisionKind, Question, Scope, copy, election, group, loss, outage, retry,
+    transaction, truncation,
 };
 use crate::result::LEAD_MS;
 use crate::write::{Write, is_append};
@@ -22,6 +23,7 @@ enum Subject {
     Outage,
     AckTime,
     Storage,
+    Copy,
     Quorum,
     GroupEffect,
     GroupWait,
@@ -41,6 +43,7 @@ fn subject(measure: Measure) -> Option<Subject> {
         }
         AckTime => Subject::AckTime,
         Storage => Subject::Storage,
+        WithFewerCopies => Subject::Copy,
         QuorumLost => Subject::Quorum,
         Unprocessed | Reprocessed | DeadLettered | KeyOrderBroken => Subject::GroupEffect,
         GroupStopped | LongestWait | MeanWait | GroupFallsBehind | Rebalancing => {
@@ -51,8 +54,9 @@ fn subject(measure: Measure) -> Option<Subject> {
         // The result's own sentence names the gate or the stopped mirror.
         HeldAtGate | MirrorStopped => return None,
         // Rates decide these, and no single event. A run's remarks name the bottleneck.
-        WithFewerCopies | EndsWithFewerCopies | MirrorFallsBehind | WriteRateDrop | Expired
-        | NeverSent => return None,
+        EndsWithFewerCopies | MirrorFallsBehind | WriteRateDrop | Expired | NeverSent => {
+            return None;
+        }
         // A mirror's target has a cause only after a failover.
         MissingInTarget | DuplicatedInTarget | TargetStorage => return None,
         // These are reported, and not judged.
@@ -80,6 +84,8 @@ pub(super) fn of_run(run: &Timeline, measure: Measure, scope: Scope) -> Option<D
             let replicas = run.last().registration(partition)?.replicas.len();
             Some(Decision::of_whole_run(run, partition, DecisionKind::Stored { replicas }))
         }
+        // The time of a copy is long or short only beside another.
+        Subject::Copy => None,
         Subject::Quorum => {
             Some(Decision::of_whole_run(run, partition, election::quorum(run.last())?))
         }
@@ -103,15 +109,15 @@ pub(super) fn of_change(
         Subject::Transaction => transaction::of_change(better, worse, measure, partition),
         Subject::FailedWrite => outage::of_changed_write(better, worse, measure)
             .or_else(|| outage::of_change(better, worse, measure, partition)),
-        Subject::Outage => {
-            outage::of_change(better, worse, measure, partition).or_else(|| match measure {
+        Subject::Outage => outage::of_change(better, worse, measure, partition)
+            .or_else(|| match measure {
                 Measure::WithoutReads => group::waits::of_change(better, worse, measure, partition)
                     .filter(|[answer, _]| answer.kind.question() == Question::Coordinator),
                 Measure::ReadDelay => outage::of_changed_commit(better, worse),
                 Measure::WithoutLeader => election::of_changed_election(better, worse, partition),
                 _ => None,
             })
-        }
+            .or_else(|| outage::of_changed_quorum(better, worse, measure, partition)),
         Subject::AckTime => {
             // Without harm, the compared times are those of a healthy write.
             let from = if difference.harm.is_some() {
@@ -120,17 +126,33 @@ pub(super) fn of_change(
                 scope.from.saturating_sub(LEAD_MS)
             };
             let write = first_write(worse, Scope { from, ..scope })?;
-            Some([
-                Decision::of_ack(&Write::named(better, &write.name)?)?,
-                Decision::of_ack(&write)?,
-            ])
+            let writes = [Write::named(better, &write.name)?, write];
+            across_racks(&writes)
+                .or_else(|| Some([Decision::of_ack(&writes[0])?, Decision::of_ack(&writes[1])?]))
         }
+        Subject::Copy => copy::of_change(better, worse),
         Subject::Storage | Subject::Quorum => {
             Some([of_run(better, measure, scope)?, of_run(worse, measure, scope)?])
         }
         Subject::GroupEffect => group::effects::of_change(better, worse, measure),
         Subject::GroupWait => group::waits::of_change(better, worse, measure, partition),
     }
+}
+
+/// The acks of a faster and a slower write, if both waited for other racks and the slower one for more distant racks.
+fn across_racks([fast, slow]: &[Write<'_>; 2]) -> Option<[Decision; 2]> {
+    let ack = |write: &Write<'_>| {
+        let decision = Decision::of_ack(write).filter(|_| write.batch.acks == Acks::All)?;
+        let state = write.run.state_at(decision.position);
+        let (deployment, brokers) = (state.deployment(), &state.config().brokers);
+        let isr = &state.registration(decision.partition)?.isr;
+        let mut racks = isr.iter().map(|broker| deployment.rack_of_broker(brokers, *broker));
+        let (first, delay) = (racks.next()?, deployment.rack_delay.0);
+        let kind = DecisionKind::AckedAcrossRacks(delay);
+        racks.any(|rack| rack != first).then_some((Decision { kind, ..decision }, delay))
+    };
+    let [(fast, short), (slow, long)] = [ack(fast)?, ack(slow)?];
+    (short < long).then_some([fast, slow])
 }
 
 fn first_write(run: &Timeline, scope: Scope) -> Option<Write<'_>> {

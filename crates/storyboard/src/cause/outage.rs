@@ -15,7 +15,7 @@ use highwater_scenario::Timeline;
 use highwater_scenario::availability::{OutageCause, Service, merged};
 use highwater_scenario::outcome::{is_data, user_partitions};
 
-use super::{Decision, DecisionKind, IsrSize, Question, differ, election, group};
+use super::{Decision, DecisionKind, IsrSize, Question, differ, election, group, retry};
 use crate::alignment::Alignment;
 use crate::write::{Write, is_append, is_rejection};
 
@@ -83,6 +83,23 @@ pub(super) fn of_change(
         .max_by_key(|[_, obstacle]| obstacle.position);
     last.or_else(|| of_changed_write(better, worse, Measure::Rejected).filter(is_rejected))
         .or(Some(longest))
+}
+
+/// The quorums of two clusters, if only the worse one loses its majority, and does so in its longest outage.
+/// That outage then outlasts the other run's, since fencing and elections begin only once the majority is back.
+pub(super) fn of_changed_quorum(
+    better: &Timeline,
+    worse: &Timeline,
+    measure: Measure,
+    partition: PartitionId,
+) -> Option<[Decision; 2]> {
+    let longest = outages(worse, measure).into_iter().max_by_key(length)?;
+    let lost = obstacle(worse, partition, &longest)
+        .filter(|obstacle| matches!(obstacle.kind, DecisionKind::NoMajority { .. }))?;
+    let position = better.position_at(Alignment::new(worse, better).in_other(middle(&longest)));
+    let kept = election::quorum(&better.state_at(position))
+        .filter(|quorum| matches!(quorum, DecisionKind::Majority { .. }))?;
+    Some([Decision::new(kept, partition, position), lost])
 }
 
 /// The longest time between a record's ack and its commit.
@@ -158,7 +175,10 @@ fn of_same_write(acked: &Write<'_>, delayed: &Write<'_>) -> Option<[Decision; 2]
         }
         Some([Decision::of_ack(acked)?, Decision::of_ack(delayed)?])
     };
-    of_rejection(acked, delayed).or_else(by_obstacle).or_else(by_acks)
+    retry::of_changed_limit(acked, delayed)
+        .or_else(|| of_rejection(acked, delayed))
+        .or_else(by_obstacle)
+        .or_else(by_acks)
 }
 
 /// What holds up the worse run in its period, and what the better run does instead in its own.

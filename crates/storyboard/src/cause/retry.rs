@@ -1,8 +1,9 @@
-//! Whether a leader recognizes a retry, and whether the application sends an event again.
+//! Whether a producer retries, whether a leader recognizes the retry, and whether the application sends an event again.
 
-use highwater_engine::Fact;
+use highwater_engine::{Category, Fact};
 use highwater_protocol::produce::Acks;
 use highwater_scenario::Timeline;
+use highwater_scenario::own_cluster::ProducerSetup;
 
 use super::{Decision, DecisionKind};
 use crate::write::{Write, is_append, is_retry};
@@ -48,6 +49,22 @@ pub(super) fn of_changed_duplicate(better: &Timeline, worse: &Timeline) -> Optio
         };
         Some([answer, appended_again(&twice)?])
     })
+}
+
+/// The decisions about a write that runs out of retries in one run, and succeeds after more of them in another.
+pub(super) fn of_changed_limit(acked: &Write<'_>, failed: &Write<'_>) -> Option<[Decision; 2]> {
+    let scenario = failed.run.model();
+    let client = scenario.effective_settings(failed.run.settings()).client();
+    let limit = ProducerSetup::of(scenario).retries.or_else(|| client?.defaults().retries)?;
+    let retries = |write: &Write<'_>| write.events(is_retry).count() as u32;
+    if !failed.batch.is_traffic() || retries(failed) != limit || retries(acked) <= limit {
+        return None;
+    }
+    let error = failed.events(|fact| fact.category() == Category::Response).next_back()?;
+    Some([
+        Decision::at(acked, acked.events(is_retry).next_back()?, DecisionKind::RetriedUntilAck)?,
+        Decision::at(failed, error, DecisionKind::RetriesExhausted(limit))?,
+    ])
 }
 
 /// The event that one of two topics lacks.

@@ -1,6 +1,6 @@
 //! The sentences of a cause.
 
-use highwater_phrase::{Locale, decisions as words, metadata};
+use highwater_phrase::{Locale, capacity, decisions as words, metadata};
 use highwater_protocol::produce::Acks;
 
 use super::{Cause, Decision, DecisionKind, Question};
@@ -16,6 +16,7 @@ impl DecisionKind {
             Self::AckedBeforeCopy => words::acked_before_copy(lang, writes),
             Self::AckedAfterCopies { copies: 1 } => words::acked_alone(lang, writes),
             Self::AckedAfterCopies { copies } => words::acked_after_copies(lang, writes, copies),
+            Self::AckedAcrossRacks(delay) => words::acked_across_racks(lang, delay),
             Self::SentAgain => words::sent_again(lang, writes),
             Self::NeverAcked => words::never_acked(lang, writes),
             Self::WaitedFor(_) => words::waited_for(lang, brokers),
@@ -89,6 +90,12 @@ impl DecisionKind {
             Self::RetryRecognized => words::retry_recognized(lang, writes),
             Self::NotRetried(Acks::None) => words::no_ack_requested(lang, writes),
             Self::NotRetried(_) => words::not_retried(lang, writes),
+            Self::RetriedUntilAck => words::retried_until_ack(lang, writes),
+            Self::RetriesExhausted(0) => words::no_retries(lang, writes),
+            Self::RetriesExhausted(count) => words::retries_exhausted(lang, writes, count),
+            Self::CopiedLog { size, rate, .. } => {
+                words::copied_log(lang, brokers, capacity::size(size), capacity::speed(rate))
+            }
             Self::Relayed => words::relayed(lang, writes),
             Self::NotRelayed => words::not_relayed(lang, writes),
             Self::TransactionOpen => words::transaction_open(lang),

@@ -200,5 +200,14 @@ fn reaction(observers: &[Observer<'_>], faults: &[Candidate], whole: &Period) ->
     // Each run can elect its leader at another time.
     let since =
         faults.iter().map(|(_, period)| *period.end()).rfind(|fault| *fault < at).unwrap_or(at);
-    Some((kind, since..=retry.unwrap_or(at + SETTLE_HOPS * hop(observers[0].run))))
+    let settled = retry.unwrap_or(at + SETTLE_HOPS * hop(observers[0].run));
+    // The result of a loss can hold before the new leader's followers have fetched.
+    let (now, result) = (observers.last()?.run, observers[0].result);
+    let is_loss = result.now.record.as_ref().is_some_and(|record| record.is_lost)
+        || result
+            .before()
+            .and_then(|before| before.record.as_ref())
+            .is_some_and(|record| record.is_lost);
+    let is_too_late = is_loss && now.position_at(settled) >= result.now.position;
+    Some((kind, since..=if is_too_late { at } else { settled }))
 }

@@ -2,7 +2,8 @@
 
 use highwater_engine::{Category, EventId, Fact, Weight};
 use highwater_phrase::tell;
-use highwater_scenario::{Timeline, failures};
+use highwater_scenario::Timeline;
+use highwater_scenario::failures::Failure;
 
 use super::{Moment, MomentKind, RunMoment, Statement};
 use crate::Which;
@@ -31,8 +32,7 @@ pub fn notable_events(run: &Timeline) -> Vec<(usize, EventId)> {
 }
 
 /// The index of a run's caption that matches a caption of another run, given that one's index and line.
-#[must_use]
-pub fn matching_caption(run: &Timeline, index: usize, line: u32) -> Option<usize> {
+fn matching_caption(run: &Timeline, index: usize, line: u32) -> Option<usize> {
     // Each side of a contrast has its own line, and a loop repeats its lines.
     let nearest = run
         .captions()
@@ -64,10 +64,18 @@ pub(crate) fn with_captions(
     generated
 }
 
-/// A moment for each position with captions. The captions of the playground's failures only add to their events.
+/// Whether a run's captions are its moments. Those of the playground's failures only add to their events.
+#[must_use]
+pub fn has_authored_moments(run: &Timeline) -> bool {
+    let scenario = run.model();
+    let is_failure =
+        Failure::named(scenario.slug()).is_some_and(|failure| failure != Failure::NONE);
+    run.captions().next().is_some() && !(run.is_live() && (scenario.is_own_cluster() || is_failure))
+}
+
+/// A moment for each position with captions.
 fn of_captions(before: Option<&Timeline>, now: &Timeline) -> Vec<Moment> {
-    let scenario = now.model();
-    if now.is_live() && (scenario.is_own_cluster() || failures::text(scenario.slug()).is_some()) {
+    if !has_authored_moments(now) {
         return Vec::new();
     }
     let at = |run: &Timeline, position| {

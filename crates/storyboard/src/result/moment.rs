@@ -1,6 +1,7 @@
 //! Chooses the moment at which playback holds: a loss if there is one, or else an outage, or else an acknowledgement.
 
 use std::ops::Range;
+use std::rc::Rc;
 
 use highwater_answers::assessment::{LONG_OUTAGE_MS, Measure, OUTAGE_MS, outage_periods};
 use highwater_answers::comparison::Comparison;
@@ -17,7 +18,7 @@ use super::failover;
 use super::record::{MarkedRecord, first_lost};
 use super::{LEAD_MS, Side};
 use crate::Which;
-use crate::cause::{Cause, metadata};
+use crate::cause::{Cause, DecisionKind, IsrSize, metadata};
 
 /// Long enough for the records that have waited to be replicated.
 const SETTLE_MS: Millis = 400;
@@ -71,21 +72,76 @@ pub(super) fn decisive<const N: usize>(
         }
     });
     for (side, run) in sides.iter_mut().zip(runs) {
-        side.position = time.map_or(run.len(), |time| run.position_at(time));
-        let state = run.state_at(side.position);
-        side.stopped =
-            user_partitions(&state).filter(|id| !state.serves_producer(*id, run.acks())).collect();
-        side.record = if side.assessment.outcome.has_failed_over() {
-            failover::first_missing(run)
-        } else {
-            name.as_ref().and_then(|name| MarkedRecord::shown(run, side.position, name))
-        };
+        side.hold_at(run, time.map_or(run.len(), |time| run.position_at(time)), name.as_deref());
     }
     sides
 }
 
+impl Side {
+    fn hold_at(&mut self, run: &Timeline, position: usize, record: Option<&str>) {
+        let state = run.state_at(position);
+        self.position = position;
+        self.stopped =
+            user_partitions(&state).filter(|id| !state.serves_producer(*id, run.acks())).collect();
+        self.record = if self.assessment.outcome.has_failed_over() {
+            failover::first_missing(run)
+        } else {
+            record.and_then(|name| MarkedRecord::shown(run, position, name))
+        };
+    }
+}
+
+/// Moves the result to a picture that shows its cause.
+pub(super) fn hold_for_cause(sides: &mut [(Which, &Timeline, &mut Side)], cause: &Cause) {
+    let earlier =
+        sides.iter().find_map(|(which, run, side)| before_isr_recovers(cause, *which, run, side));
+    if let Some((time, record)) = earlier {
+        for (_, run, side) in sides.iter_mut() {
+            side.hold_at(run, run.position_at(time), Some(&record));
+        }
+    }
+    hold_for_group(sides, cause);
+}
+
+/// The last time at which a picture shows both a lost record and the small ISR that its cause names, with that record.
+/// `None` if the ISR is still that small where the result holds.
+fn before_isr_recovers(
+    cause: &Cause,
+    which: Which,
+    run: &Timeline,
+    side: &Side,
+) -> Option<(Millis, Rc<str>)> {
+    let record = side.record.as_ref().filter(|record| record.is_lost && run.is_live())?;
+    let decision = cause.decision(which).filter(|decision| {
+        matches!(
+            decision.kind,
+            DecisionKind::Accepted(_)
+                | DecisionKind::AcceptedAfterFinalizing { .. }
+                | DecisionKind::ElectedWithout(_)
+        )
+    })?;
+    let size = |position| Some(IsrSize::listed(&run.state_at(position), record.partition)?.size);
+    let decided = size(decision.position)?;
+    if size(side.position)? <= decided {
+        return None;
+    }
+    let held = run.time_at(side.position);
+    let recovery = run.events().rfind(|event| {
+        event.at <= held
+            && matches!(&event.fact, Fact::IsrChanged { partition, from, to, .. }
+                if *partition == record.partition && from.len() <= decided && to.len() > decided)
+    })?;
+    let time = recovery.at.checked_sub(1)?;
+    let position = run.position_at(time);
+    let has_all_losses =
+        RunOutcome::of_records(&run.state_at(position)).lost == side.assessment.outcome.lost;
+    MarkedRecord::shown(run, position, &record.name)
+        .filter(|_| has_all_losses)
+        .map(|record| (time, record.name))
+}
+
 /// Moves the result to the decision of a group, which can come long after the brokers have recovered.
-pub(super) fn hold_for_group(sides: &mut [(Which, &Timeline, &mut Side)], cause: &Cause) {
+fn hold_for_group(sides: &mut [(Which, &Timeline, &mut Side)], cause: &Cause) {
     let times = sides.iter().filter_map(|(which, run, _)| {
         let decision = cause.decision(*which).filter(|decision| decision.group.is_some())?;
         Some(run.time_at(decision.position))

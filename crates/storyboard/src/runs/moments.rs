@@ -1,5 +1,6 @@
 //! The moments of the runs: their sentences, their scenes and the sequence diagrams of their record.
 
+use highwater_engine::Event;
 use highwater_engine::mirror::Site;
 use highwater_phrase::Lang;
 use highwater_protocol::lag::Millis;
@@ -42,16 +43,29 @@ impl Storyboard {
         position: usize,
         time: Millis,
     ) -> Option<SceneSnapshot> {
-        let is_at_result = moment.kind == MomentKind::Result && position == moment.now.position;
         let (own, (run, on_the_way)) = (moment.of(which)?, self.shown(which, position, time));
         let is_reached = position == moment.now.position && time <= moment.at;
         let position = if is_reached { own.position } else { on_the_way };
+        self.scene_around(moment, which, position, &recent_events(run, position))
+    }
+
+    /// The scene of a run at one of its own positions, around a moment's record.
+    #[must_use]
+    pub fn scene_around(
+        &self,
+        moment: &Moment,
+        which: Which,
+        position: usize,
+        recent: &[&Event],
+    ) -> Option<SceneSnapshot> {
+        let (own, run) = (moment.of(which)?, self.run(which));
+        let is_at_result = moment.kind == MomentKind::Result && position == own.position;
         let state = if is_at_result && which == Which::Before {
             self.result()?.state_before(run, &self.now)?
         } else {
             run.state_at(position)
         };
-        let scene = scene(run, position, &state, &recent_events(run, position), own.offset);
+        let scene = scene(run, position, &state, recent, own.offset);
         Some(match &own.record {
             Some(name) => scene.with_write(&state, name),
             None => scene,

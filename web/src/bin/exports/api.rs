@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use highwater_figure::{Figure, Film, Layout, Palette, STYLE};
+use highwater_figure::{Division, Figure, Film, Layout, Palette, STYLE};
 use highwater_phrase::Lang;
 use highwater_playground::stress::{Incidents, Mix};
 use highwater_protocol::sorting::SharedSort;
@@ -69,12 +69,15 @@ struct Topic<'a> {
 
 /// `scene` and `side` count from 1.
 #[derive(Deserialize)]
+#[serde(rename_all = "camelCase")]
 struct RenderOptions {
     lang: String,
     theme: String,
     animated: bool,
     narrow: bool,
     scene: usize,
+    /// Whether the scenes are those that `scene=N` counts.
+    by_events: bool,
     side: Option<usize>,
     before: Option<String>,
 }
@@ -280,7 +283,9 @@ impl ParsedScenario {
             "dark" => Palette::Dark,
             other => return Err(invalid("theme", other, "auto, light or dark")),
         };
-        let mut figure = self.figure(settings)?;
+        let division = if options.by_events { Division::Events } else { Division::Moments };
+        let settings = overrides(settings)?.without_defaults(&self.0);
+        let mut figure = Figure::divided(Rc::clone(&self.0), settings, division);
         if let Some(side) = options.side {
             if !(1..=side_count(&figure)).contains(&side) {
                 return Err(out_of_range("side", side, side_count(&figure)));
@@ -296,7 +301,8 @@ impl ParsedScenario {
             film.playing()
         } else {
             let still = options.scene.checked_sub(1).and_then(|index| film.still(index));
-            still.ok_or_else(|| out_of_range("scene", options.scene, count))?
+            let name = if figure.has_moments() { "moment" } else { "scene" };
+            still.ok_or_else(|| out_of_range(name, options.scene, count))?
         };
         let captions = (0..count).map(|scene| take.text(scene, lang)).collect();
         to_js(&Picture { svg, title: figure.title(lang), captions })

@@ -4,12 +4,15 @@
 
 mod outline;
 
+use std::rc::Rc;
+
 use highwater_answers::{Answer, Block, Line, Row, html, mistakes};
-use highwater_figure::{Figure, Film, FilmWriter, Layout, Palette, STYLE, Take};
+use highwater_figure::{Division, Figure, Film, FilmWriter, Layout, Palette, STYLE, Take};
 use highwater_phrase::Locale;
 use highwater_phrase::{Label, Lang, result};
 use highwater_scenario::Settings;
 use highwater_scenario::link::{Link, Note, OWN_TEXT, compression};
+use highwater_scenario::model::Scenario;
 use highwater_scenario::settings::Setting;
 use highwater_scene::sketch::PictureSize;
 use highwater_scene::{Mark, describe, svg};
@@ -46,6 +49,13 @@ struct StepLimit {
 struct Explanation {
     sentences: Vec<String>,
     rule: String,
+}
+
+/// See [`highwater_figure::CauseDiagram`].
+#[derive(Serialize)]
+struct CauseDiagram {
+    heading: Option<String>,
+    svg: String,
 }
 
 #[derive(Serialize)]
@@ -148,16 +158,20 @@ pub struct Player {
 #[wasm_bindgen]
 impl Player {
     /// Plays a scenario with settings such as `gen=hw&rf=3`. Invalid input throws an `OpenError`.
-    /// `controls`, such as `rf,min`, replaces the scenario's own statement.
+    /// `controls`, such as `rf,min`, replaces the scenario's own statement. `by_events` gives the scenes that `scene=N` counts.
     pub fn open(
         text: &str,
         settings: &str,
         controls: Option<String>,
         lang: &str,
+        by_events: bool,
     ) -> Result<Player, JsValue> {
         let lang = language(lang)?;
         let settings = read_settings("settings", settings)?;
-        let figure = Figure::parse(text, settings).ok().filter(|figure| figure.take().is_some());
+        let division = if by_events { Division::Events } else { Division::Moments };
+        let figure = Scenario::parse(text)
+            .map(|scenario| Figure::divided(Rc::new(scenario), settings, division));
+        let figure = figure.ok().filter(|figure| figure.take().is_some());
         let figure = figure.ok_or_else(|| OpenError::of_scenario(text, lang))?;
         let controls = match controls {
             Some(names) => Setting::controls(&names).map_err(OpenError::of_control)?,
@@ -252,6 +266,15 @@ impl Player {
         to_js(&reason.map(|reason| Explanation { sentences: reason.sentences, rule: reason.rule }))
     }
 
+    /// The `CauseDiagram` of each run.
+    #[wasm_bindgen(js_name = causeDiagrams)]
+    pub fn cause_diagrams(&self, width: i32) -> Result<JsValue, JsValue> {
+        let diagrams = self.figure.cause_diagrams(width, self.lang).into_iter();
+        to_js(&Vec::from_iter(
+            diagrams.map(|diagram| CauseDiagram { heading: diagram.heading, svg: diagram.svg }),
+        ))
+    }
+
     /// The `Question` that is asked before a scene, if there is one.
     pub fn question(&self, scene: usize) -> Result<JsValue, JsValue> {
         let question =
@@ -300,10 +323,7 @@ impl Player {
     #[must_use]
     pub fn link(&self, scene: usize, slug: Option<String>, text: &str) -> String {
         let (run, comparison) = (self.run(), self.figure.comparison());
-        let at = match comparison {
-            Some(it) if it.result_scene == scene => it.result.now.position,
-            _ => run.scenes().get(scene).map_or(0, |it| it.position),
-        };
+        let at = run.scenes().get(scene).map_or(0, |scene| scene.position);
         Link {
             text: slug.is_none().then(|| text.into()),
             before: comparison.map(|it| *it.before.timeline().settings()),

@@ -20,8 +20,16 @@ use crate::cause::{Decision, DecisionKind, retry};
 use crate::write::record_name;
 
 pub(in crate::cause) fn of_run(run: &Timeline, measure: Measure) -> Option<Decision> {
-    let (group, record) = *affected(run, measure).first()?;
-    explain(&Reading::of_record(run, group, record)?, measure)
+    let all = affected(run, measure);
+    let decision = |index: usize| {
+        let (group, record) = *all.get(index)?;
+        explain(&Reading::of_record(run, group, record)?, measure)
+    };
+    // A new group can skip its first record at the start, and most of its records for another reason much later.
+    match (decision(0), decision(all.len() / 2)) {
+        (Some(first), Some(typical)) if first.kind.is_like(typical.kind) => Some(first),
+        (first, typical) => typical.or(first),
+    }
 }
 
 pub(in crate::cause) fn of_change(

@@ -4,7 +4,7 @@ use highwater_answers::assessment::ResultLine;
 use highwater_answers::comparison::Comparison;
 use highwater_figure::{Figure, in_sentences, offered_values};
 use highwater_phrase::playground::Text;
-use highwater_phrase::{Label, Lang, assessment, figure};
+use highwater_phrase::{Label, Lang, assessment, decisions, figure};
 use highwater_scenario::settings::{Kind, Setting};
 use highwater_storyboard::label::Severity;
 use serde::Serialize;
@@ -18,6 +18,8 @@ pub(super) struct Outline<'a> {
     sides: Vec<String>,
     side: usize,
     scenes: Vec<Scene>,
+    /// The attribute that names one of these scenes.
+    counter: &'static str,
     /// The settings that differ from the scenario's, as in a link.
     settings: String,
     /// Those of the run that is shown beside it.
@@ -55,15 +57,21 @@ struct Scene {
     warning: Option<String>,
 }
 
-/// The gain and the cost of two runs, and the scene whose caption they are.
+/// The result of one run or two, and the scene whose caption it is.
 #[derive(Serialize)]
 struct ResultScene {
     scene: usize,
     lines: [TonedLine; 2],
-    /// The label of the button that shows the cause.
-    why: &'static str,
-    cause: String,
+    cause: Option<Cause>,
     example: Option<ExampleLink>,
+}
+
+#[derive(Serialize)]
+struct Cause {
+    sentence: String,
+    /// The labels of the buttons that show the cause and close it.
+    open: &'static str,
+    close: String,
 }
 
 /// A failure in the playground that shows the risk of a weaker setting.
@@ -91,6 +99,7 @@ impl Outline<'_> {
             scenes: (0..player.run().scenes().len())
                 .map(|index| Scene::of(player, index))
                 .collect(),
+            counter: if figure.has_moments() { "moment" } else { "scene" },
             settings: figure.current_settings().write(),
             before: figure.comparison().map(|it| it.before.timeline().settings().write()),
             controls: values
@@ -98,12 +107,15 @@ impl Outline<'_> {
                 .filter(|(it, _)| controls.contains(it))
                 .map(|value| ControlValue::of(figure, value, *lang))
                 .collect(),
-            result: figure.comparison().map(|it| ResultScene {
-                scene: it.result_scene,
-                lines: it.result.lines(*lang).map(TonedLine::of),
-                why: Label::AskWhy.text(*lang),
-                cause: it.result.cause_sentence(&player.locale()),
-                example: it.result.comparison().and_then(Comparison::example).map(|example| {
+            result: figure.result().map(|(scene, result)| ResultScene {
+                scene,
+                lines: result.lines(*lang).map(TonedLine::of),
+                cause: (result.before().is_some() || result.needs_cause()).then(|| Cause {
+                    sentence: result.cause_sentence(&player.locale()),
+                    open: Label::AskWhy.text(*lang),
+                    close: decisions::back(*lang),
+                }),
+                example: result.comparison().and_then(Comparison::example).map(|example| {
                     ExampleLink {
                         label: assessment::see_example(*lang),
                         fragment: example.link().write(),

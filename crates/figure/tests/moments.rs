@@ -1,0 +1,90 @@
+//! A text without captions has the playground's moments, and ends with its result.
+
+use std::rc::Rc;
+
+use expect_test::expect;
+use highwater_figure::{Division, Figure};
+use highwater_phrase::Lang::En;
+use highwater_scenario::failures::Failure;
+use highwater_scenario::model::Scenario;
+use highwater_scenario::{Settings, library};
+use highwater_scene::sketch::PictureSize;
+
+const TWO_CRASHES: &str = "scenario playground\ncluster brokers=3 generation=elr\n\
+    topic orders rf=3 min.insync.replicas=2\nconsume from 0\ntraffic 1/s\nuser-actions\nwait 2550ms\n\
+    stop last-follower crash\nwait 14480ms\nstop follower crash\nwait 1min\n";
+
+fn open(text: &str, division: Division) -> Figure {
+    let scenario = Rc::new(Scenario::parse(text).unwrap());
+    Figure::divided(scenario, Settings::read("kafka=4.4").unwrap(), division)
+}
+
+fn captions(figure: &Figure) -> Vec<String> {
+    let take = figure.take().unwrap();
+    (0..take.scenes().len()).map(|scene| take.text(scene, En)).collect()
+}
+
+#[test]
+fn a_run_made_by_hand_reaches_its_outage_and_its_cause() {
+    expect![[r#"
+        3 brokers, 3 replicas, min.insync.replicas=2.
+        Broker 2 crashes.
+        Broker 1 crashes.
+        The ISR is below the minimum.
+        1 in sync is below minimum 2: the leader rejects #S.
+        Records: nothing is lost. Writes: they stop until a broker returns. The leader rejected #S with only 1 in sync (minimum 2)."#]].assert_eq(&captions(&open(TWO_CRASHES, Division::Moments)).join("\n"));
+}
+
+#[test]
+fn a_released_scene_number_keeps_its_scene() {
+    let figure = open(TWO_CRASHES, Division::Events);
+    assert!(figure.result().is_none() && !figure.has_moments());
+    assert_eq!(captions(&figure)[1], "Broker 2 crashed.");
+    for slug in library::slugs() {
+        let [by_events, by_moments] = [Division::Events, Division::Moments]
+            .map(|division| captions(&open(&library::text(slug).unwrap(), division)));
+        assert_eq!(by_events, by_moments, "{slug}");
+    }
+}
+
+#[test]
+fn a_caption_in_the_text_of_a_failure_stays() {
+    let text = Failure::named("crash-before-copy")
+        .unwrap()
+        .text()
+        .replace("wait 15s", "wait 2s\nsay \"Mine.\"\nwait 13s");
+    let all = captions(&open(&text, Division::Moments));
+    assert!(
+        all.contains(&"Mine.".to_owned()) && all.last().unwrap().starts_with("Records:"),
+        "{all:?}"
+    );
+}
+
+#[test]
+fn two_runs_of_a_failure_end_with_their_result_and_its_record() {
+    let size = PictureSize { width: 768, height: 244 };
+    for failure in Failure::COMPARED {
+        for change in ["rf=1&min=1", "min=3"] {
+            let mut figure = open(failure.text(), Division::Moments);
+            figure.move_control(Settings::read(change).unwrap(), En);
+            let (scene, result) = figure.result().unwrap();
+            assert_eq!(scene + 1, captions(&figure).len(), "{} {change}", failure.name);
+            assert_eq!(figure.cause_diagrams(340, En).len(), 2, "{} {change}", failure.name);
+            if let Some(record) = &result.now.record {
+                let picture = figure.picture((scene, usize::MAX), size, false, En);
+                let (_, now) = picture.split_once(r#"data-run="now""#).unwrap();
+                assert!(now.contains(&format!(">{}<", record.name)), "{} {change}", failure.name);
+            }
+        }
+    }
+}
+
+#[test]
+fn the_diagrams_of_a_cause_show_where_each_release_truncates() {
+    let figure = crate::comparison::open("two-crashes").with_both_sides().unwrap();
+    let [old, new] = &figure.cause_diagrams(340, En)[..] else { panic!("two diagrams") };
+    assert!(
+        old.heading.as_ref().unwrap().contains("0.10") && old.svg.contains("truncates m2: HW 1")
+    );
+    assert!(new.svg.contains("end of epoch 0?") && !new.svg.contains("truncates m2"));
+}

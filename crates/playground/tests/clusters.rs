@@ -1,0 +1,137 @@
+//! A change of the cluster or of the producer is compared as a change of a setting is.
+
+use std::fmt::Write;
+
+use expect_test::expect_file;
+use highwater_engine::Node;
+use highwater_engine::idempotence::Idempotence;
+use highwater_phrase::Lang::{En, Ko};
+use highwater_playground::actions::Action;
+use highwater_playground::intent::Intent;
+use highwater_playground::store::{Notice, Store, Which};
+use highwater_scenario::failures::Failure;
+use highwater_scenario::link::Link;
+use highwater_scenario::own_cluster::{ClusterChange as Change, Load, SiteLayout};
+
+use crate::intents::{crash, open, set};
+use crate::scripts::result;
+
+const TWO_RACKS: Change = Change::Sites(SiteLayout::Two);
+const THREE_RACKS: Change = Change::Sites(SiteLayout::Three);
+
+/// A failure on a cluster with some changes, which then gets another change.
+fn changed(cluster: &[Change], failure: &'static str, change: Change) -> Store {
+    let cluster = cluster.iter().copied().map(Intent::ChangeCluster);
+    let intents = [Intent::Failure(failure), Intent::ChangeCluster(change), Intent::ToResult];
+    open("playground?kafka=4.4", cluster.chain(intents))
+}
+
+fn two_and_three_racks() -> Store {
+    changed(&[TWO_RACKS], Failure::ZONE_LOST.name, THREE_RACKS)
+}
+
+fn headings(store: &Store) -> [String; 2] {
+    store.before_run().and(store.change()).expect("two runs").settings(En)
+}
+
+#[test]
+fn two_racks_are_compared_with_three_in_the_same_failure() {
+    let store = two_and_three_racks();
+    assert_eq!(headings(&store), ["2 racks", "3 racks"]);
+    assert_eq!(store.derived().failure, Some(Failure::ZONE_LOST.name));
+    assert!(store.moments().unwrap().before_result().len() >= 2);
+    assert!(result(&store).starts_with("Gain: a shorter write outage"), "{}", result(&store));
+    let [before, now] = store.sentences().unwrap();
+    assert!(before.contains("no majority (1 of 3") && now.contains("a majority (2 of 3"));
+}
+
+#[test]
+fn the_results_of_changed_clusters() {
+    let loaded = Change::Load(Some(Load::MEDIUM));
+    let mut text = String::new();
+    for (cluster, failure, change) in [
+        (&[THREE_RACKS][..], "zone-power-cut", TWO_RACKS),
+        (&[TWO_RACKS], "zone-power-cut", Change::Sites(SiteLayout::TieBreaker)),
+        (&[], "zone-power-cut", THREE_RACKS),
+        (&[THREE_RACKS], "crash-before-copy", Change::Sites(SiteLayout::One)),
+        (&[THREE_RACKS], "crash-before-copy", Change::RackDelay(100)),
+        (&[Change::Controllers(3, true)], "crash-before-copy", Change::Controllers(1, true)),
+        (&[Change::Controllers(3, false)], "crash-before-copy", Change::Controllers(1, false)),
+        (&[Change::Controllers(3, false)], "two-brokers-crash", Change::Controllers(3, true)),
+        (&[], "crash-before-copy", Change::Retries(Some(0))),
+        (&[], "two-brokers-crash", Change::Retries(Some(3))),
+        (&[], "slow-replication", Change::Idempotence(Some(Idempotence::Off))),
+        (&[], "leader-isolated", Change::Idempotence(Some(Idempotence::Off))),
+        (&[], "crash-before-copy", Change::Brokers(4)),
+        (&[], "crash-before-copy", Change::Consumers(2)),
+        (&[loaded], "disk-dies", Change::CopySpeed(250_000_000)),
+        (&[loaded], "disk-dies", Change::DataSize(5_000_000_000_000)),
+    ] {
+        let store = changed(cluster, failure, change);
+        writeln!(text, "{failure}: {}\n  {}", headings(&store).join(" → "), result(&store))
+            .unwrap();
+        for cause in [En, Ko].into_iter().filter_map(|lang| store.runs().cause_sentence(lang)) {
+            writeln!(text, "  {cause}").unwrap();
+        }
+    }
+    expect_file!["clusters.txt"].assert_eq(&text);
+}
+
+#[test]
+fn more_consumers_are_compared_in_a_fault_made_by_hand() {
+    let mut store = open(
+        "playground?kafka=4.4",
+        [
+            Intent::ChangeCluster(Change::Partitions(3)),
+            Intent::SeekTime(8_000),
+            Intent::Act(Action::CrashOrStart(Node::Member(1))),
+            Intent::ChangeCluster(Change::Consumers(2)),
+            Intent::ChangeCluster(Change::Consumers(3)),
+        ],
+    );
+    store.apply(Intent::ToResult);
+    assert_eq!(headings(&store), ["consumers=1", "consumers=3"]);
+    let cause = store.runs().cause_sentence(En).unwrap();
+    assert!(
+        cause.contains("no consumer was running") && cause.contains("read the partition"),
+        "{cause}"
+    );
+}
+
+#[test]
+fn the_run_before_stays_through_settings_and_faults_until_the_cluster_is_back() {
+    let mut store = two_and_three_racks();
+    store.apply(set("min=1"));
+    assert_eq!(headings(&store), ["2 racks, min ISR 2", "3 racks, min ISR 1"]);
+    store.apply(set("min=2"));
+    store.apply(Intent::ChangeCluster(TWO_RACKS));
+    assert!(store.before_run().is_none() && store.result().is_some());
+    store.apply(Intent::Undo);
+
+    store.apply(Intent::SeekTime(45_000));
+    store.apply(crash(1));
+    assert_eq!(headings(&store), ["2 racks", "3 racks"]);
+    for which in [Which::Before, Which::Now] {
+        assert!(!store.runs().run(which).last().brokers()[1].has_process(), "{which:?}");
+    }
+}
+
+#[test]
+fn a_link_opens_both_clusters() {
+    let store = two_and_three_racks();
+    let opened = open(&store.link().write(), []);
+    assert_eq!((headings(&opened), result(&opened)), (headings(&store), result(&store)));
+    assert!(opened.is_held() && opened.notice.is_none());
+
+    let other = open("playground", [Intent::ChangeCluster(Change::Partitions(3))]);
+    let link = Link { before_cluster: Some(other.scenario().clone()), ..store.link() };
+    let opened = open(&link.write(), []);
+    assert!(matches!(opened.notice, Some(Notice::BrokenLink(_))) && opened.before_run().is_none());
+}
+
+#[test]
+fn other_partitions_keep_the_failure_and_its_result() {
+    let store = changed(&[], "disk-dies", Change::Partitions(3));
+    assert_eq!(store.derived().failure, Some("disk-dies"));
+    assert!(store.is_held() && store.before_run().is_none());
+}

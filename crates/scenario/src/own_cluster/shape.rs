@@ -1,0 +1,99 @@
+//! What two clusters can differ in, and still be compared in one failure.
+
+use highwater_protocol::control::RackId;
+use highwater_protocol::lag::Millis;
+
+use super::{Load, ProducerSetup};
+use crate::model::Scenario;
+use crate::roles::BrokerRef;
+use crate::script::Action;
+
+/// The choices of the cluster's and the producer's menus that keep the topics and the kinds of clients.
+#[doc(hidden)]
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub struct ClusterShape {
+    pub brokers: usize,
+    pub consumers: Option<u8>,
+    /// The racks that are assigned to brokers.
+    pub racks: usize,
+    /// The racks that have only controllers.
+    pub tie_breakers: usize,
+    pub rack_delay: Millis,
+    /// With 0, the controller can't fail.
+    pub controllers: usize,
+    pub is_combined: bool,
+    pub producer: ProducerSetup,
+    pub load: Option<Load>,
+}
+
+impl ClusterShape {
+    #[must_use]
+    pub fn of(scenario: &Scenario) -> ClusterShape {
+        let deployment = &scenario.deployment;
+        let has_brokers = |name: &str| deployment.racks.iter().any(|rack| **rack == *name);
+        let racks = deployment.distinct_racks().filter(|(_, name)| has_brokers(name)).count();
+        ClusterShape {
+            brokers: scenario.brokers.len(),
+            consumers: scenario.group.map(|group| group.consumers),
+            racks,
+            tie_breakers: deployment.distinct_racks().count() - racks,
+            rack_delay: deployment.rack_delay.0,
+            controllers: scenario.controllers.voters().len(),
+            is_combined: deployment.is_combined,
+            producer: ProducerSetup::of(scenario),
+            load: Load::of(scenario),
+        }
+    }
+}
+
+impl Scenario {
+    /// Whether the clusters of two scenarios can play one script and be compared. With other partitions, a mirror or
+    /// sizes, the records of the two runs would not be the same.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn has_comparable_cluster(&self, other: &Scenario) -> bool {
+        let workload =
+            |scenario: &Scenario| {
+                let topics = scenario.topics.iter();
+                (
+                    Vec::from_iter(topics.map(|topic| {
+                        (topic.name.clone(), topic.partitions, topic.assignments.len())
+                    })),
+                    scenario.group.is_some(),
+                    scenario.deployment.mirror.0.is_some(),
+                    scenario.has_sizes(),
+                )
+            };
+        self.has_changeable_cluster()
+            && other.has_changeable_cluster()
+            && self.node_ids() == other.node_ids()
+            && workload(self) == workload(other)
+    }
+
+    /// This cluster with the script of a comparable one. A failure of a zone hits the rack of the first replica, which
+    /// can be another rack in each cluster. A rack that the user has named stays the same.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn in_failure_of(&self, other: &Scenario) -> Scenario {
+        let mut script = other.clone();
+        let own = self.clone().scripted_racks().next().copied();
+        let racks = Vec::from_iter(script.scripted_racks());
+        if let Some((own, first)) = own.zip(racks.first().map(|rack| **rack)) {
+            racks.into_iter().filter(|rack| **rack == first).for_each(|rack| *rack = own);
+        }
+        self.with_script_of(&script)
+    }
+
+    /// The racks that the script names before the user's actions.
+    fn scripted_racks(&mut self) -> impl Iterator<Item = &mut RackId> {
+        let statements = self.script.iter_mut().filter(|statement| !statement.is_user_action);
+        let selectors = statements.flat_map(|statement| match &mut statement.action {
+            Action::Template(template) => &mut template.selectors[..],
+            _ => &mut [],
+        });
+        selectors.flat_map(|selector| &mut selector.include).filter_map(|broker| match broker {
+            BrokerRef::Rack(rack) => Some(rack),
+            _ => None,
+        })
+    }
+}
