@@ -22,9 +22,9 @@ export function causePanel(cause: Cause, player: Player, view: View, figureWidth
     picture.firstElementChild?.setAttribute("role", "img");
     return element("div", {}, heading ? element("h4", {}, heading) : "", picture);
   });
-  const close = button(cause.close, () => {
+  const close = button("✕", () => {
     view.closePanel();
     view.focus();
-  });
-  return [element("section", { class: "cause", tabindex: "-1" }, element("p", {}, cause.sentence), element("div", { class: "diagrams" }, ...diagrams), close)];
+  }, { "aria-label": cause.close, title: cause.close });
+  return [element("section", { class: "cause", tabindex: "-1" }, element("p", {}, cause.sentence), close, element("div", { class: "diagrams" }, ...diagrams))];
 }

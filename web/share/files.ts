@@ -18,7 +18,7 @@ interface Options extends OpenFigure {
 
 /** A picture's name says which side of a switch it has. */
 export function pictureStem(text: string, { player }: OpenFigure): string {
-  const side = player.outline().result ? "both" : player.sideName()?.toLowerCase().replace(/[^a-z0-9.]+/g, "-");
+  const side = player.outline().before !== undefined ? "both" : player.sideName()?.toLowerCase().replace(/[^a-z0-9.]+/g, "-");
   return [fileStem(text), side].filter(Boolean).join("-");
 }
 

@@ -6,8 +6,8 @@ use highwater_engine::{EventId, Weight};
 use highwater_phrase::tell;
 use highwater_protocol::sorting::SharedSort;
 use highwater_scenario::{Text, Timeline};
-use highwater_storyboard::moments::Moments;
 use highwater_storyboard::moments::script::{has_authored_moments, notable_events};
+use highwater_storyboard::moments::{MomentKind, Moments};
 use highwater_storyboard::{Storyboard, Which};
 
 use crate::take::ShotText;
@@ -40,7 +40,17 @@ pub(crate) fn by_moments(run: &Timeline, moments: &Moments) -> Scenes {
     let mut scenes =
         Vec::from_iter(all.map(|(index, moment)| (moment.now.position, ShotText::Moment(index))));
     let result = scenes.pop().map(|(position, _)| (position, ShotText::Result));
-    scenes.extend(captions(run).filter(|(_, text)| matches!(text, ShotText::Author(_))));
+    let authored =
+        Vec::from_iter(captions(run).filter(|(_, text)| matches!(text, ShotText::Author(_))));
+    // A caption at the time of a fault describes that fault.
+    scenes.retain(|(_, text)| {
+        let fault =
+            text.moment(moments).filter(|moment| matches!(moment.kind, MomentKind::Fault(_)));
+        fault.is_none_or(|fault| {
+            authored.iter().all(|(position, _)| run.time_at(*position) != fault.at)
+        })
+    });
+    scenes.extend(authored);
     scenes.sort_shared_by_key(|(position, _)| *position);
     scenes.extend(result);
     with_opening(scenes)

@@ -46,6 +46,18 @@ fn two_racks_are_compared_with_three_in_the_same_failure() {
 }
 
 #[test]
+fn each_picture_has_its_own_racks_and_shows_its_majority() {
+    let store = two_and_three_racks();
+    let scenes = store.scenes();
+    for (which, has_third_rack) in [(Which::Before, false), (Which::Now, true)] {
+        let (run, position) = store.shown(which);
+        assert_eq!(run.state_at(position).active_controller().is_some(), has_third_rack);
+        let picture = format!("{:?}", store.run_diagram(&scenes, which, 400).draw().picture);
+        assert_eq!(picture.contains("rack c"), has_third_rack, "{which:?}");
+    }
+}
+
+#[test]
 fn the_results_of_changed_clusters() {
     let loaded = Change::Load(Some(Load::MEDIUM));
     let mut text = String::new();
@@ -58,6 +70,10 @@ fn the_results_of_changed_clusters() {
         (&[Change::Controllers(3, true)], "crash-before-copy", Change::Controllers(1, true)),
         (&[Change::Controllers(3, false)], "crash-before-copy", Change::Controllers(1, false)),
         (&[Change::Controllers(3, false)], "two-brokers-crash", Change::Controllers(3, true)),
+        (&[], "crash-before-copy", Change::Controllers(1, true)),
+        (&[], "first-two-disks-die", Change::Controllers(3, true)),
+        (&[], "crash-before-copy", Change::Brokers(2)),
+        (&[loaded], "disk-dies", Change::CopySpeed(10_000_000)),
         (&[], "crash-before-copy", Change::Retries(Some(0))),
         (&[], "two-brokers-crash", Change::Retries(Some(3))),
         (&[], "slow-replication", Change::Idempotence(Some(Idempotence::Off))),
@@ -127,6 +143,12 @@ fn a_link_opens_both_clusters() {
     let link = Link { before_cluster: Some(other.scenario().clone()), ..store.link() };
     let opened = open(&link.write(), []);
     assert!(matches!(opened.notice, Some(Notice::BrokenLink(_))) && opened.before_run().is_none());
+}
+
+#[test]
+fn a_cluster_that_cannot_play_the_fault_is_not_compared() {
+    let store = changed(&[TWO_RACKS], Failure::ZONE_LOST.name, Change::Sites(SiteLayout::One));
+    assert!(store.before_run().is_none() && matches!(store.notice, Some(Notice::Dropped(_))));
 }
 
 #[test]

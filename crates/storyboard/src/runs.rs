@@ -232,13 +232,17 @@ impl Storyboard {
             .map_or_else(|| Assessment::of(&self.now), |result| result.now.assessment)
     }
 
-    /// The nodes that the pictures draw.
+    /// What the picture of a run draws. It leaves room for whatever the other run has, but its racks and consumers are its own.
     #[must_use]
-    pub fn subject(&self) -> Subject {
-        let mut subject = Subject::of(self.now.last(), self.now.events());
-        if let Some(before) = self.result().and_then(|result| result.before()).and(self.before()) {
-            subject.add_run(before.last(), before.events());
+    pub fn subject(&self, which: Which) -> Subject {
+        let own = self.run(which);
+        let mut subject = Subject::default();
+        if self.result().is_some_and(|result| result.before().is_some()) {
+            let other = self.run(if which == Which::Now { Which::Before } else { Which::Now });
+            subject.add_run(other.last(), other.events());
+            subject.members.clear();
         }
+        subject.add_run(own.last(), own.events());
         subject
     }
 

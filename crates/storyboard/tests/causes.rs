@@ -108,3 +108,11 @@ fn a_changed_minimum_is_said_to_leave_the_offsets_topic_alone() {
     let compared = Storyboard::new(lowered.unwrap(), Some(Settings::NONE));
     assert!(remarks(&compared).contains("__consumer_offsets uses the brokers’ value"));
 }
+
+#[test]
+fn writes_wait_for_a_broker_once_the_controller_has_shrunk_the_isr() {
+    let storyboard = alone(
+        ";topic t rf=3 min.insync.replicas=2;traffic 1/s;wait 3s;stop 1 crash;stop 2 crash;wait 5s",
+    );
+    assert!(storyboard.result_sentence(Lang::En).contains("until a broker returns"));
+}

@@ -7,7 +7,8 @@ use highwater_engine::read_obstacle::ReadObstacle;
 use highwater_engine::{Cluster, Node, PartitionId};
 use highwater_protocol::BrokerId;
 use highwater_protocol::lag::Millis;
-use highwater_protocol::produce::Acks;
+use highwater_protocol::leader::effective_min_isr;
+use highwater_protocol::produce::{Acks, admit};
 use highwater_scenario::availability::{OutageCause, Service, merged};
 use highwater_scenario::outcome::user_partitions;
 use serde::{Deserialize, Serialize};
@@ -214,6 +215,14 @@ impl WaitsFor {
             Some(Obstacle::SilentBroker(_)) => {
                 (client == Node::Producer).then_some(WaitsFor::Connection)
             }
+            // The controller has shrunk the ISR, and the leader is about to learn that it is too small.
+            Some(Obstacle::StalledFollowers(_))
+                if acks == Acks::All
+                    && !lacks_controller
+                    && let Some(minimum) = missed_minimum(state, id) =>
+            {
+                WaitsFor::minimum(state, id, minimum)
+            }
             Some(
                 Obstacle::StalledFollowers(_)
                 | Obstacle::SlowFetches { .. }
@@ -268,4 +277,15 @@ impl WaitsFor {
 
 fn is_down(state: &Cluster, id: BrokerId) -> bool {
     state.broker(id).is_none_or(|broker| !broker.is_up())
+}
+
+/// The minimum of a partition whose ISR is below it in the controller's metadata.
+fn missed_minimum(state: &Cluster, id: PartitionId) -> Option<usize> {
+    let partition = state.registration(id)?;
+    let minimum = effective_min_isr(
+        state.min_insync_replicas(id).into(),
+        partition.replicas.len(),
+        state.kafka(),
+    );
+    admit(Acks::All, partition.isr.len(), minimum).is_err().then_some(minimum)
 }

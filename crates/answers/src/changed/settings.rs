@@ -116,7 +116,10 @@ fn differing(
     };
     let (before, now) = (named(scenario_before, before), named(scenario, now));
     let kafka = Some(now.kafka(scenario)).filter(|kafka| *kafka != before.kafka(scenario_before));
-    let others = now.iter().filter(|(setting, value)| {
+    // The names of two clusters include their numbers of brokers.
+    let names_brokers = scenario_before.brokers().len() != scenario.brokers().len();
+    let others = now.iter().filter(|(setting, _)| !names_brokers || *setting != Setting::Brokers);
+    let others = others.filter(|(setting, value)| {
         !setting.is_of_version() && (before.get(*setting) != Some(*value) || also(*setting))
     });
     let others = others.map(|(setting, value)| name(setting, value));

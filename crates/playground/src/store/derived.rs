@@ -14,7 +14,7 @@ use highwater_storyboard::faults::has_fault;
 
 use super::grid::EXAMPLE;
 use super::visited::Visit;
-use super::{Choices, Grid, Source, Store};
+use super::{Choices, Grid, Source, Store, Which};
 use crate::comparison::FailureScenario;
 use crate::playback::{Playback, Stop};
 use crate::runs::Runs;
@@ -44,6 +44,8 @@ pub struct Derived {
     pub ticks: Vec<Tick>,
     /// Which nodes the diagram draws.
     pub subject: Subject,
+    /// The same for the run before, if that is drawn.
+    pub(super) subject_before: Option<Subject>,
     /// The offsets that a script without traffic reaches.
     pub(super) course: Vec<u32>,
     /// The pace of the moments, in Korean and in English.
@@ -79,7 +81,7 @@ impl Derived {
             None => has_failed_over || !is_acting,
         };
         runs.update(choices.before_to_play(), choices.site, needs_result);
-        let (run, mut subject) = (runs.now(), runs.subject());
+        let (run, mut subject) = (runs.now(), runs.subject(Which::Now));
         subject.producer |= choices.source == Source::FreePlay;
         Derived {
             assessment: runs.assessment(),
@@ -93,6 +95,10 @@ impl Derived {
             cluster,
             ticks: strip::ticks(run),
             subject,
+            subject_before: runs
+                .result()
+                .and_then(|result| result.before())
+                .map(|_| runs.subject(Which::Before)),
             course: if run.is_live() {
                 Vec::new()
             } else {

@@ -52,6 +52,7 @@ impl Store {
         } else if self.derived.assessment.outcome.has_failed_over()
             || self.result().is_some_and(|result| result.cause.is_about_group())
             || !self.runs.now.is_live()
+            || self.compares_clusters()
         {
             Offer::BreakIt
         } else if shown.is_none()

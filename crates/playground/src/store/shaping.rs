@@ -153,7 +153,8 @@ impl Store {
             cluster.has_comparable_cluster(&scenario)
                 && ClusterShape::of(cluster) != ClusterShape::of(&scenario)
         };
-        let before = match compared {
+        // Both runs play one script, so the run before would lose the faults that the new cluster can't play.
+        let before = match compared.filter(|_| dropped == 0) {
             Some(before) if before.cluster.as_deref().is_some_and(is_other_cluster) => Some(before),
             // Otherwise a run that is drawn as "Before" moves to the new cluster with its settings.
             _ => self.drawn_before().map(|before| {

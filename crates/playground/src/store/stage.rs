@@ -4,7 +4,7 @@ use highwater_answers::assessment::ResultLine;
 use highwater_engine::PartitionId;
 use highwater_scenario::outcome::user_partitions;
 use highwater_scenario::{Settings, Timeline};
-use highwater_scene::diagram::{Diagram, PictureSize};
+use highwater_scene::diagram::{Diagram, PictureSize, Subject};
 use highwater_scene::stage::{OFFSET_SLIDER, Stage};
 use highwater_scene::{SceneSnapshot, View};
 use highwater_storyboard::cause::Question;
@@ -160,7 +160,7 @@ impl Store {
             (Which::Before, Some(before)) => (before, Some(&scenes.now)),
             (_, before) => (&scenes.now, before.as_ref()),
         };
-        let diagram = self.diagram(own, height).aligned_with(other);
+        let diagram = self.diagram_of(which, own, height).aligned_with(other);
         match self.moment().and_then(|moment| moment.of(which)) {
             Some(moment) => moment.mark_in(diagram),
             None => diagram,
@@ -234,7 +234,16 @@ impl Store {
     /// The diagram of a scene of this run, at a height.
     #[must_use]
     pub fn diagram<'a>(&self, scene: &'a SceneSnapshot, height: i32) -> Diagram<'a> {
-        let mut subject = self.derived.subject.clone();
+        self.diagram_of(Which::Now, scene, height)
+    }
+
+    fn subject(&self, which: Which) -> Subject {
+        let before = self.derived.subject_before.as_ref().filter(|_| which == Which::Before);
+        before.unwrap_or(&self.derived.subject).clone()
+    }
+
+    fn diagram_of<'a>(&self, which: Which, scene: &'a SceneSnapshot, height: i32) -> Diagram<'a> {
+        let mut subject = self.subject(which);
         // A controller that appeared between two moments would move the brokers.
         let reached = self.result().map_or(0, |result| result.now.position).max(self.position);
         subject.controller |= !self.options.embed
@@ -264,11 +273,12 @@ impl Store {
     }
 
     pub(super) fn update_least_height(&mut self) {
-        let before = self.before_run().map_or(0, |run| self.least_height_of(run));
-        self.least_heights = [before, self.least_height_of(&self.runs.now)];
+        let before = self.before_run().map_or(0, |_| self.least_height_of(Which::Before));
+        self.least_heights = [before, self.least_height_of(Which::Now)];
     }
 
-    fn least_height_of(&self, run: &Timeline) -> i32 {
+    fn least_height_of(&self, which: Which) -> i32 {
+        let run = self.runs.run(which);
         let last = run.last();
         // Room is kept for the clients in either cluster.
         let in_pair = |scene: SceneSnapshot| {
@@ -280,7 +290,7 @@ impl Store {
             let slider = if diagram.draw().has_folds() { OFFSET_SLIDER } else { 0 };
             (diagram.preferred_height() + slider).min(DETAILED_HEIGHT_MAX)
         } else if self.is_fitted() {
-            let mut subject = self.derived.subject.clone();
+            let mut subject = self.subject(which);
             subject.controller |= !self.stage().is_stacked();
             let scene = self.drawn_part(in_pair(SceneSnapshot::of(last, &[])));
             // Without a result, the user is about to press the brokers' buttons, which need rows of the full height.

@@ -148,6 +148,7 @@ fn was_made(evidence: &Evidence<'_>, decision: &Decision) -> Option<bool> {
         DecisionKind::ElrCleared => state.leader(id).is_none() && state.registration(id)?.elr.is_empty(),
         DecisionKind::LeaderUnreachable(broker) => state.leader(id) == Some(broker) && state.is_cut(Node::Producer, Node::Broker(broker)),
         DecisionKind::SessionExpired { broker, timeout } => facts.any(|fact| *fact == Fact::Fenced { broker }) && timeout == state.config().timings.session_timeout,
+        DecisionKind::ControllerAlwaysUp => state.voters().is_empty(),
         DecisionKind::Majority { running, total } => 2 * running > total && state.active_controller().is_some(),
         DecisionKind::NoMajority { running, total } => 2 * running <= total && state.voters().iter().filter(|voter| !voter.is_up).count() == total - running,
         DecisionKind::TruncatedToHighWatermark(broker) => has_dropped(broker)? && state.log(broker, id)?.end() == state.log(broker, id)?.high_watermark(),

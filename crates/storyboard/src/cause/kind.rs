@@ -102,6 +102,8 @@ pub enum DecisionKind {
         broker: BrokerId,
         timeout: Millis,
     },
+    /// The cluster has the one controller that never fails.
+    ControllerAlwaysUp,
     Majority {
         running: usize,
         total: usize,
@@ -287,6 +289,7 @@ impl DecisionKind {
             Self::NotMirrored | Self::NoSyncedOffset | Self::SyncedOffset => Question::Mirror,
             Self::ElectedWithoutMetadata(_)
             | Self::StaleMajority
+            | Self::ControllerAlwaysUp
             | Self::Majority { .. }
             | Self::NoMajority { .. } => Question::Quorum,
             Self::DisksLost(_)

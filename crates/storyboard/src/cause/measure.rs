@@ -43,7 +43,7 @@ fn subject(measure: Measure) -> Option<Subject> {
         }
         AckTime => Subject::AckTime,
         Storage => Subject::Storage,
-        WithFewerCopies => Subject::Copy,
+        WithFewerCopies | EndsWithFewerCopies => Subject::Copy,
         QuorumLost => Subject::Quorum,
         Unprocessed | Reprocessed | DeadLettered | KeyOrderBroken => Subject::GroupEffect,
         GroupStopped | LongestWait | MeanWait | GroupFallsBehind | Rebalancing => {
@@ -54,7 +54,7 @@ fn subject(measure: Measure) -> Option<Subject> {
         // The result's own sentence names the gate or the stopped mirror.
         HeldAtGate | MirrorStopped => return None,
         // Rates decide these, and no single event. A run's remarks name the bottleneck.
-        EndsWithFewerCopies | MirrorFallsBehind | WriteRateDrop | Expired | NeverSent => {
+        MirrorFallsBehind | WriteRateDrop | Expired | NeverSent => {
             return None;
         }
         // A mirror's target has a cause only after a failover.
@@ -131,6 +131,10 @@ pub(super) fn of_change(
                 .or_else(|| Some([Decision::of_ack(&writes[0])?, Decision::of_ack(&writes[1])?]))
         }
         Subject::Copy => copy::of_change(better, worse),
+        Subject::Quorum if better.last().voters().is_empty() => {
+            let kept = Decision::of_whole_run(better, partition, DecisionKind::ControllerAlwaysUp);
+            Some([kept, of_run(worse, measure, scope)?])
+        }
         Subject::Storage | Subject::Quorum => {
             Some([of_run(better, measure, scope)?, of_run(worse, measure, scope)?])
         }

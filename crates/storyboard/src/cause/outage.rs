@@ -97,8 +97,12 @@ pub(super) fn of_changed_quorum(
     let lost = obstacle(worse, partition, &longest)
         .filter(|obstacle| matches!(obstacle.kind, DecisionKind::NoMajority { .. }))?;
     let position = better.position_at(Alignment::new(worse, better).in_other(middle(&longest)));
-    let kept = election::quorum(&better.state_at(position))
-        .filter(|quorum| matches!(quorum, DecisionKind::Majority { .. }))?;
+    let state = better.state_at(position);
+    let kept = if state.voters().is_empty() {
+        DecisionKind::ControllerAlwaysUp
+    } else {
+        election::quorum(&state).filter(|quorum| matches!(quorum, DecisionKind::Majority { .. }))?
+    };
     Some([Decision::new(kept, partition, position), lost])
 }
 

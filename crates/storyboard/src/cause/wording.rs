@@ -70,6 +70,8 @@ impl DecisionKind {
             Self::SessionExpired { timeout, .. } => {
                 words::session_expired(lang, brokers, short_duration(lang, timeout))
             }
+            Self::ControllerAlwaysUp => words::controller_always_up(lang),
+            Self::NoMajority { total: 1, .. } => words::only_controller_down(lang),
             Self::Majority { running, total } => words::majority(lang, running, total),
             Self::NoMajority { running, total } => words::no_majority(lang, running, total),
             Self::TruncatedToHighWatermark(_) => {

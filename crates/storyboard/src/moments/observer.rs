@@ -31,9 +31,8 @@ pub(super) struct Observer<'a> {
 impl<'a> Observer<'a> {
     /// The events of a period, without those of other partitions.
     pub(super) fn events(&self, period: &Period) -> impl DoubleEndedIterator<Item = &'a Event> {
-        let positions = self.run.position_at(period.start().saturating_sub(1)) + 1
-            ..=self.run.position_at(*period.end());
-        let events = positions.flat_map(|position| self.run.events_at(position));
+        let times = *period.start().max(&1)..=*period.end();
+        let events = self.run.events().filter(move |event| times.contains(&event.at));
         events.filter(|event| {
             event.fact.partition().is_none_or(|partition| partition == self.partition)
         })

@@ -100,7 +100,25 @@ pub(super) fn hold_for_cause(sides: &mut [(Which, &Timeline, &mut Side)], cause:
             side.hold_at(run, run.position_at(time), Some(&record));
         }
     }
+    hold_for_quorum(sides, cause);
     hold_for_group(sides, cause);
+}
+
+/// Moves the result of an outage to a time without a majority. The controllers can return long before the outage ends.
+fn hold_for_quorum(sides: &mut [(Which, &Timeline, &mut Side)], cause: &Cause) {
+    if sides.iter().any(|(_, run, side)| side.record.is_some() || !run.is_live()) {
+        return;
+    }
+    let time = sides.iter().find_map(|(which, run, side)| {
+        let decision = cause.decision(*which)?;
+        let has_recovered = run.state_at(side.position).active_controller().is_some();
+        (matches!(decision.kind, DecisionKind::NoMajority { .. }) && has_recovered)
+            .then(|| run.time_at(decision.position))
+    });
+    let Some(time) = time else { return };
+    for (_, run, side) in sides {
+        side.hold_at(run, run.position_at(time), None);
+    }
 }
 
 /// The last time at which a picture shows both a lost record and the small ISR that its cause names, with that record.

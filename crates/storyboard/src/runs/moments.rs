@@ -90,7 +90,7 @@ impl Storyboard {
         } else {
             run.shown()
         });
-        if question == Some(Question::Quorum) {
+        if question == Some(Question::Quorum) && !run.last().voters().is_empty() {
             return Some(metadata::sequence(run, lang));
         }
         let own = decision.and_then(|decision| decision.record.as_ref());
