@@ -289,7 +289,7 @@ impl Take {
             (Subject::Done(_), Fact::ReadsOn { skipped, .. }) => 0 < *skipped,
             _ => false,
         };
-        let event = events.filter(is_meant).last()?;
+        let event = events.rev().find(is_meant)?;
         let told = self.tell(event.id, lang);
         Some(if told.why.is_empty() { told.what } else { told.why })
     }
