@@ -152,6 +152,12 @@ fn a_cluster_that_cannot_play_the_fault_is_not_compared() {
 }
 
 #[test]
+fn a_change_that_is_not_compared_keeps_the_time() {
+    let store = open("", [Intent::SeekTime(2_000), Intent::ChangeCluster(Change::Mirror(true))]);
+    assert_eq!(store.micros(), 2_000_000);
+}
+
+#[test]
 fn other_partitions_keep_the_failure_and_its_result() {
     let store = changed(&[], "disk-dies", Change::Partitions(3));
     assert_eq!(store.derived().failure, Some("disk-dies"));

@@ -103,11 +103,12 @@ impl Store {
         if !self.replay_changed(changed, compared, self.runs.result().is_none()) {
             return;
         }
+        // A press replays the moments of two runs. A slider would restart them at each value, and a load takes hours.
         let has_other_load = Load::of(&self.choices.scenario) != load;
-        if was_held && (is_slider || has_other_load) {
-            self.go_to_result();
-        } else if !is_slider && !has_other_load && self.result().is_some() {
+        if !is_slider && !has_other_load && self.before_run().is_some() {
             self.show_change();
+        } else if was_held {
+            self.go_to_result();
         }
         if is_new {
             self.undo_stack.push(snapshot);
