@@ -136,7 +136,7 @@ test("a chapter's slider shows two runs and the cause of their difference", asyn
   await figure.getByRole("slider").fill("2");
   assert.equal(await figure.locator("[data-run]").count(), 2);
   await figure.getByRole("button", { name: "Why?" }).click();
-  assert.match(await figure.locator(".say").innerText(), /rejected m3.*minimum/);
+  assert.match(await figure.locator(".cause p").innerText(), /rejected m3.*minimum/);
 });
 
 async function goToChapter(page, chapter) {

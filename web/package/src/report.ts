@@ -34,6 +34,7 @@ export interface RunReport extends Version {
     moments: { at: number; en: string; ko: string }[];
     result: { en: string; ko: string };
     cause: { question: string | null; en: string; ko: string } | null;
+    remarks: { en: string; ko: string }[];
   };
   expectations: { line: number; text: string; held: "yes" | "no" | "not-for-this-generation" | "not-reached"; found: string | null }[];
   predictions: { asks: string; of: string | number | number[]; position: number; revealedAt: number; answer: number | boolean | null }[];
