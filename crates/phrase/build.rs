@@ -21,6 +21,7 @@ const MODULES: &[(&str, &str)] = &[
     ("decisions", "Decision"),
     ("glossary", "Glossary"),
     ("logs", "Logs"),
+    ("marks", "Mark"),
     ("menus", "Menu"),
     ("metadata", "Metadata"),
     ("mirror", "Pair"),

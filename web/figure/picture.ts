@@ -5,7 +5,7 @@ import type { Player } from "wasm:player";
 import { element } from "./dom.ts";
 
 /** The marks that the keyboard can reach. */
-const FOCUSABLE = ".flag-hw, .c:has(.lost)";
+const FOCUSABLE = ".flag-hw, .c:has(.lost), .replicas";
 
 const runOf = (part: Element) => part.closest("[data-run]")?.getAttribute("data-run");
 
@@ -15,15 +15,16 @@ export class Picture {
   readonly root = element("div", { class: "picture" });
 
   /** `onPress` gets the mark of the number or record that was clicked or activated by key. */
-  constructor(private readonly player: Player, onPress: (mark: string, isBefore: boolean) => void, onClose: () => void) {
+  constructor(private readonly player: Player, onPress: (mark: string, isBefore: boolean) => void, onClose: () => void, onReplicas: () => void) {
     const press = (event: Event) => {
       const target = event.target as Element;
       const mark = target.closest("[data-mark]")?.getAttribute("data-mark");
-      if (!mark && !target.closest(".close")) return;
+      if (!mark && !target.closest(".close, .replicas")) return;
       event.preventDefault();
       event.stopPropagation();
       if (mark) onPress(mark, runOf(target) === "before");
-      else onClose();
+      else if (target.closest(".close")) onClose();
+      else onReplicas();
     };
     this.root.addEventListener("click", press);
     this.root.addEventListener("keydown", (event) => ["Enter", " "].includes(event.key) && press(event));

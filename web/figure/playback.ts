@@ -32,7 +32,7 @@ export class Playback {
 
   constructor(private readonly host: HTMLElement, private readonly player: Player, private readonly source: Source, fullScreen: FullScreen) {
     this.outline = player.outline();
-    this.picture = new Picture(player, (mark, isBefore) => this.explain(mark, isBefore), () => this.closeBefore());
+    this.picture = new Picture(player, (mark, isBefore) => this.explain(mark, isBefore), () => this.closeBefore(), () => this.toggleReplicas());
     this.view = new View(this.outline, this.picture.root, { ...FIGURE_LABELS[source.lang], ...MESSAGES[source.lang] }, {
       next: () => this.next(),
       back: () => this.back(),
@@ -108,6 +108,13 @@ export class Playback {
     this.player.compare(null);
     this.reload();
     this.show();
+  }
+
+  private toggleReplicas(): void {
+    this.player.toggleReplicas();
+    this.outline = this.player.outline();
+    this.show();
+    this.picture.root.querySelector<SVGElement>(".replicas")?.focus();
   }
 
   /** Without a result to go to, the moment stays the same. */

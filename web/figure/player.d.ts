@@ -78,6 +78,7 @@ declare module "wasm:player" {
     sideName(): string | undefined;
     link(scene: number, slug: string | undefined, text: string): string;
     choose(side: number): void;
+    toggleReplicas(): void;
     picture(scene: number, step: number, width: number, height: number, compared: boolean): string;
     movements(scene: number, step: number, width: number, height: number): { svg: string; x: number; y: number }[];
     explain(scene: number, mark: string, isBefore: boolean): { sentences: string[]; rule: string } | undefined;

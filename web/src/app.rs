@@ -4,6 +4,7 @@ mod address;
 mod asking;
 mod effects;
 mod focus;
+mod idle;
 mod observers;
 mod port;
 mod scroll;
@@ -43,6 +44,8 @@ pub struct App {
     live: (String, u64),
     /// Comes back to what would have followed too soon.
     later: Option<Timeout>,
+    /// Comes back when the user has done nothing for a moment.
+    idle: Option<Timeout>,
     frame: Option<AnimationFrame>,
     /// The time of the last frame, in ms.
     frame_at: u32,
@@ -101,8 +104,8 @@ pub enum RootMessage {
     Runs(workers::RunsResponse),
     /// A screen reader can be told something again.
     Speak,
-    /// The texts of a new run are in the document, so its pictures can be fitted between them.
-    DrawPictures,
+    /// Nothing has happened for a moment.
+    Idle,
     /// A dragged slider has not moved for a moment.
     RequestRuns,
 }
@@ -128,6 +131,7 @@ impl Component for App {
             wanted: None,
             live: (String::new(), 0),
             later: None,
+            idle: None,
             frame: None,
             frame_at: 0,
             address: address::Address::new(&store.link()),
@@ -146,6 +150,7 @@ impl Component for App {
         };
         app.document.update(&app.store.borrow());
         app.go_on(ctx);
+        app.wait_for_idle_time(ctx);
         app
     }
 
@@ -235,9 +240,9 @@ impl Component for App {
                 self.speak(ctx);
                 return true;
             }
-            RootMessage::DrawPictures => {
-                self.fit_pictures();
-                return true;
+            RootMessage::Idle => {
+                self.use_idle_time(ctx);
+                return false;
             }
             RootMessage::RequestRuns => {
                 self.workers.resume();
@@ -260,6 +265,9 @@ impl Component for App {
             self.request_runs(ctx);
         }
         self.show_address(is_input);
+        if is_input || self.idle.is_none() && is_new {
+            self.wait_for_idle_time(ctx);
+        }
         true
     }
 
@@ -267,14 +275,11 @@ impl Component for App {
         self.page()
     }
 
-    fn rendered(&mut self, ctx: &Context<Self>, first: bool) {
+    fn rendered(&mut self, _ctx: &Context<Self>, first: bool) {
         if first {
             self.watcher =
                 observers::Observers::new(&self.stage, &self.on, self.store.borrow().options.embed);
             effects::light_up();
-        }
-        if self.revisions.held_pictures.is_some() {
-            return ctx.link().send_message(RootMessage::DrawPictures);
         }
         self.note_asker();
         self.show_answers();

@@ -1,8 +1,8 @@
 //! How long the oldest thing is under way that nobody has finished: what an operator keeps an eye on during a change. Kafka has
 //! no such metric of its own; an application measures it.
 
-use highwater_protocol::PartitionId;
 use highwater_protocol::lag::Millis;
+use highwater_protocol::{PartitionId, RecordId};
 
 use crate::cluster::Cluster;
 
@@ -16,6 +16,13 @@ pub enum Unfinished {
 }
 
 impl Cluster {
+    /// The time since a leader appended a record, which retention goes by.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn record_age(&self, record: RecordId) -> Millis {
+        self.run_time().since(self.ledger.written_at(record))
+    }
+
     /// For how long the oldest of it is under way in a partition, in ms; `None` where there is nothing.
     #[must_use]
     pub fn oldest(&self, what: Unfinished, partition: PartitionId) -> Option<Millis> {

@@ -116,6 +116,8 @@ mod sizes;
 mod stable;
 pub mod start;
 pub mod table;
+#[doc(hidden)]
+pub mod timeouts;
 pub mod traffic;
 pub mod transactions;
 mod turn;

@@ -178,6 +178,14 @@ impl Figure {
         }
     }
 
+    /// Opens the one row of each partition into its replicas, or closes it again.
+    #[doc(hidden)]
+    pub fn toggle_replicas(&mut self) {
+        let compared =
+            self.comparison.iter_mut().flat_map(|runs| [&mut runs.before, &mut runs.now]);
+        self.takes.iter_mut().chain(compared).for_each(Take::toggle_replicas);
+    }
+
     /// What is shown; `None` for a scenario that can't be started.
     #[must_use]
     pub fn take(&self) -> Option<&Take> {

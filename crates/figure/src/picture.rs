@@ -3,10 +3,14 @@
 use highwater_phrase::Lang;
 use highwater_scenario::concept::{Concept, Detail};
 use highwater_scene::diagram::{Added, Diagram, Omitted, PictureSize, Subject};
+use highwater_scene::focus::{RecordNote, Replicas};
+use highwater_scene::layout::Box4;
 use highwater_scene::model::Span;
 use highwater_scene::sketch::travel::Flight;
 use highwater_scene::{SceneSnapshot, svg};
+use highwater_storyboard::focus::{self, Captions};
 use highwater_storyboard::moments::RunMoment;
+use highwater_storyboard::runs::View;
 
 use crate::Take;
 
@@ -22,12 +26,17 @@ impl Take {
         let moment = self.moment(scene).filter(|_| {
             self.result_scene() != Some(scene) || self.reached_moment(scene, beat).is_some()
         });
-        let around_record = moment
-            .and_then(|moment| self.storyboard.scene_around(moment, self.which, position, &recent));
-        around_record.unwrap_or_else(|| {
-            SceneSnapshot::of(&timeline.state_at(position), &recent)
-                .in_pair(&timeline.clusters_at(position), timeline.shown())
-        })
+        let since = self.previous_position(position);
+        let view = View { position, since, recent: &recent, focus: &self.subject.focus };
+        let around_record =
+            moment.and_then(|moment| self.storyboard.scene_around(moment, self.which, view));
+        around_record.unwrap_or_else(|| view.scene(timeline, &timeline.state_at(position), None))
+    }
+
+    /// The position of the last scene that ends before a position.
+    fn previous_position(&self, position: usize) -> usize {
+        let ends = self.scenes().iter().map(|shot| shot.position);
+        ends.filter(|end| *end < position).max().unwrap_or(0)
     }
 
     /// This run's part of a scene's moment, once a beat has reached it.
@@ -46,6 +55,8 @@ impl Take {
     ) -> Diagram<'a> {
         Diagram::of(snapshot, &self.subject, size, lang)
             .offsets(self.course)
+            .without_wires()
+            .with_map()
             .with_replica_details(self.has_replica_details)
             .with_room_for_details()
     }
@@ -78,24 +89,14 @@ pub(crate) fn align(takes: &mut [Take]) {
     }
     for take in takes {
         take.subject = subject.clone();
+        if subject.focus.replicas == Replicas::Collapsed {
+            take.set_scenes(take.division());
+        }
         // The sides can differ in the size of the group.
         take.subject.members =
             Subject::of(take.timeline().last(), take.timeline().events()).members;
         take.course = whole.unwrap_or(take.course);
     }
-}
-
-/// The author's captions in both languages, in lower case.
-fn captions(take: &Take) -> impl Iterator<Item = String> {
-    let texts = take.timeline().narrations().flat_map(|(_, text)| [text.english(), text.korean()]);
-    texts.map(str::to_lowercase)
-}
-
-/// Whether a text has a term other than inside a word, as "Highwater" has "hw". Endings and particles can follow.
-fn starts_a_word(text: &str, term: &str) -> bool {
-    let is_letter = |letter: char| letter.is_ascii_alphabetic();
-    text.match_indices(term)
-        .any(|(at, _)| !(term.starts_with(is_letter) && text[..at].ends_with(is_letter)))
 }
 
 /// Whether a run or its captions are about a checkpoint, or about the high watermark of a replica other than the leader.
@@ -117,13 +118,8 @@ fn is_about_own_watermarks(take: &Take) -> bool {
     ];
     // Without leader epochs, a follower's own high watermark decides what it truncates.
     !take.timeline().last().kafka().has_epoch_cache()
-        || !take.timeline().model().details().is_empty()
-        || captions(take).any(|caption| {
-            caption.split(". ").any(|sentence| {
-                let names = |words: &[&str]| words.iter().any(|word| starts_a_word(sentence, word));
-                names(&WATERMARK) && names(&OWNER)
-            })
-        })
+        || take.timeline().model().details().iter().any(|detail| detail.is_of_replica())
+        || Captions::of(&[take.timeline()]).name_together(&WATERMARK, &OWNER)
 }
 
 /// What the runs of a figure are about: the nodes that act in them, and those that captions name.
@@ -148,17 +144,28 @@ fn subject(takes: &[Take]) -> Subject {
             epoch_checkpoint: shows(Detail::EpochCheckpoint),
             high_watermark_checkpoint: shows(Detail::HighWatermarkCheckpoint),
         };
-        let text = Vec::from_iter(captions(take)).join(" ");
-        let names = |words: [&str; 2]| words.iter().any(|word| starts_a_word(&text, word));
-        subject.elr |= names(["elr", "eligible leader"]);
-        subject.flush |= names(["flush", "플러시"])
-            || text.contains("unflushed")
-            || names(["page cache", "페이지 캐시"])
-            || names(["in memory", "on disk"]);
-        subject.producer |= names(["producer", "프로듀서"]);
-        subject.consumer |= names(["consumer", "컨슈머"]) && subject.members.is_empty();
+        let captions = Captions::of(&[take.timeline()]);
+        subject.elr |= captions.name(&["elr", "eligible leader"]);
+        subject.flush |= captions.name(&[
+            "flush",
+            "unflushed",
+            "플러시",
+            "page cache",
+            "페이지 캐시",
+            "in memory",
+            "on disk",
+        ]);
+        subject.producer |= captions.name(&["producer", "프로듀서"]);
+        subject.consumer |= captions.name(&["consumer", "컨슈머"]) && subject.members.is_empty();
         // The engine's captions attribute elections and ISR changes to the controller.
-        subject.controller |= names(["controller", "컨트롤러"]) || take.has_engine_captions();
+        subject.controller |=
+            captions.name(&["controller", "컨트롤러"]) || take.has_engine_captions();
+    }
+    let runs = Vec::from_iter(takes.iter().map(Take::timeline));
+    let question = takes.iter().find_map(|take| take.storyboard.result()?.cause.question());
+    subject.focus = focus::of(&runs, question);
+    if subject.focus.replicas == Replicas::Collapsed {
+        subject.added.lso |= subject.focus.notes.contains(&RecordNote::Transaction);
     }
     subject
 }
@@ -170,6 +177,16 @@ pub(crate) fn with_patterns(picture: &str) -> String {
 
 /// A diagram as SVG that takes its style from the page.
 pub(crate) fn to_svg(diagram: &Diagram<'_>) -> String {
-    let head = svg::PictureHead { title: &diagram.describe(), style: "" };
-    svg::document(&diagram.draw().picture, &[], head, diagram.node_ids())
+    let (description, drawing) = (diagram.describe(), diagram.draw());
+    let head = svg::PictureHead { title: &description, style: "" };
+    let mut document = svg::document(&drawing.picture, &[], head, diagram.node_ids());
+    if let Some((Box4 { x, y, w, h }, end)) = drawing.replicas_button.zip(document.rfind("</svg>"))
+    {
+        let mut button = format!(
+            r#"<rect class="touch replicas" fill-opacity="0" x="{x}" y="{y}" width="{w}" height="{h}"><title>"#
+        );
+        svg::escape(&mut button, &diagram.replicas_label());
+        document.insert_str(end, &(button + "</title></rect>"));
+    }
+    document
 }

@@ -14,6 +14,7 @@ use highwater_scenario::concept::Concept;
 use highwater_scenario::model::Scenario;
 use highwater_scenario::{Fit, ScriptEnd, Text, Timeline};
 use highwater_scene::diagram::Subject;
+use highwater_scene::focus::Replicas;
 use highwater_scene::model::Span;
 use highwater_scene::{Scene as View, View as Look, course};
 use highwater_storyboard::moments::{Moment, Moments};
@@ -138,6 +139,12 @@ impl Take {
         self.set_scenes(self.division());
     }
 
+    /// Opens the one row of each partition into its replicas, or closes it again.
+    pub(crate) fn toggle_replicas(&mut self) {
+        self.subject.focus.replicas = self.subject.focus.replicas.toggled();
+        self.set_scenes(self.division());
+    }
+
     pub(crate) fn division(&self) -> Scenes {
         self.scenes.iter().map(|shot| (shot.position, shot.said.clone())).collect()
     }
@@ -228,9 +235,11 @@ impl Take {
     fn beats(&self, from: usize, to: usize) -> Beats {
         let mut beats = Beats::new();
         let hides_hw = self.timeline().model().hidden().contains(&Concept::HighWatermark);
+        let is_collapsed = self.subject.focus.replicas == Replicas::Collapsed;
         for position in from + 1..=to {
             let events = self.timeline().events_at(position).iter();
             let shown = events.filter(|event| match event.fact {
+                _ if is_collapsed && event.fact.category() == Category::Replication => false,
                 _ if hides_hw => event.fact.category() != Category::HighWatermark,
                 Fact::HighWatermarkMoved {
                     cause: HighWatermarkCause::FollowerResponse { .. },

@@ -177,6 +177,14 @@ fn visible_leader(cluster: &Cluster, partition: &PartitionRegistration) -> Optio
     partition.leader.filter(|leader| cluster.standing(*leader) != BrokerStanding::Fenced)
 }
 
+/// One partition's line of [`describe`].
+#[doc(hidden)]
+#[must_use]
+pub fn describe_partition(cluster: &Cluster, id: PartitionId) -> String {
+    let place = cluster.config().partition(id);
+    place.map_or_else(String::new, |(topic, number)| partition(cluster, topic, number, id))
+}
+
 fn partition(cluster: &Cluster, topic: &TopicConfig, number: usize, id: PartitionId) -> String {
     let Some(partition) = cluster.registration(id) else { return String::new() };
     let leader = visible_leader(cluster, partition);

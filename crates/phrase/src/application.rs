@@ -6,6 +6,7 @@ use highwater_engine::application::{ApplicationCommand, ApplicationRefusal};
 use crate::compose::text;
 use crate::keys::Key;
 use crate::lang::Lang;
+use crate::marks;
 
 /// A label in the diagram.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -47,6 +48,19 @@ pub enum ApplicationLabel {
     Plain(String),
     #[doc(hidden)]
     Rebalancing,
+    #[doc(hidden)]
+    DeadLetters,
+    #[doc(hidden)]
+    AfterFailures(String, u32),
+    #[doc(hidden)]
+    Effects,
+    #[doc(hidden)]
+    NotInLog(String),
+    #[doc(hidden)]
+    OutOfOrder(String),
+    /// A value, and the id of the broker that has it.
+    #[doc(hidden)]
+    OnBroker(String, String),
 }
 
 impl ApplicationLabel {
@@ -55,6 +69,13 @@ impl ApplicationLabel {
     pub fn text(&self, lang: Lang) -> String {
         match self {
             Self::Rebalancing => text!(lang, AppLabelRebalancing),
+            Self::DeadLetters => marks::dead_letters(lang),
+            Self::AfterFailures(name, 1) => name.clone(),
+            Self::AfterFailures(name, count) => marks::after_failures(lang, name, count),
+            Self::Effects => marks::effects(lang),
+            Self::NotInLog(name) => marks::not_in_log(lang, name),
+            Self::OutOfOrder(name) => marks::out_of_order(lang, name),
+            Self::OnBroker(value, id) => marks::on_broker(lang, value, id),
             Self::Inbox => text!(lang, AppLabelInbox),
             Self::Workers => text!(lang, AppLabelWorkers),
             Self::Rates => text!(lang, AppLabelRates),

@@ -83,8 +83,8 @@ pub use lang::Lang;
 pub use locale::Locale;
 #[doc(hidden)]
 pub use messages::{
-    author, budget, checks, consumers, copies, decisions, glossary, logs, menus, moments, result,
-    snapshot, tiers, tradeoffs,
+    author, budget, checks, consumers, copies, decisions, glossary, logs, marks, menus, moments,
+    result, snapshot, tiers, tradeoffs,
 };
 #[doc(hidden)]
 pub use record_label::{record_label, traffic_number};

@@ -354,12 +354,3 @@ fn is_explained(category: Category) -> bool {
         | Category::Flush => false,
     }
 }
-
-/// Whether the controller has fenced a broker or elected a leader in a live run, up to a position.
-#[must_use]
-pub fn has_controller_acted(run: &Timeline, milestones: &[Milestone], position: usize) -> bool {
-    let reached = milestones.iter().take_while(|it| it.from < position);
-    let mut events = reached.flat_map(|it| events_between(run, it.from, it.to.min(position)));
-    events
-        .any(|event| matches!(event.fact.category(), Category::Election | Category::SessionTimeout))
-}

@@ -188,6 +188,9 @@ pub enum Intent {
     ChangeCluster(ClusterChange),
     /// Draw these partitions.
     OpenPartitions(Partitions),
+    /// Open the one row of each partition into its replicas, or close it again.
+    #[doc(hidden)]
+    ToggleReplicas,
     /// Show the operations on a partition.
     Operate(PartitionId),
     /// Begin the challenge with this id.

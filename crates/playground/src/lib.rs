@@ -5,6 +5,8 @@ pub mod advice;
 #[doc(hidden)]
 pub mod alternatives;
 #[doc(hidden)]
+pub mod axis;
+#[doc(hidden)]
 pub mod caption;
 #[doc(hidden)]
 pub mod caveats;

@@ -14,6 +14,7 @@ mod grid;
 mod intents;
 mod live;
 mod moments;
+mod neighbours;
 mod offer;
 mod opening;
 mod pair;
@@ -165,6 +166,8 @@ pub struct Store {
     pub operated: PartitionId,
     /// The partitions that the user has chosen to see.
     opened: Option<Partitions>,
+    /// Whether the user has opened a row that stands for all replicas.
+    has_opened_replicas: bool,
     /// The heights that the pictures before and now need to show everything.
     least_heights: [i32; 2],
     /// The run before a slider of the cluster's menu began to move.
@@ -240,6 +243,7 @@ impl Store {
             menu: None,
             operated: PartitionId(0),
             opened: None,
+            has_opened_replicas: false,
             least_heights: [0; 2],
             shape_drag: None,
             searching: Searching::default(),

@@ -43,7 +43,7 @@ fn picture(run: &Timeline, side: &Side, stage: Stage) -> String {
     let scene =
         SceneSnapshot::around(&run.state_at(side.position), &[], record.map(|it| it.offset));
     let subject = Subject::of(run.last(), run.events());
-    let [_, height] = stage.heights([stage.least_height_of(&scene, &subject, En); 2]);
+    let [_, height] = stage.heights([stage.diagram(&scene, &subject, 0, En).least_height(); 2]);
     let drawing =
         stage.diagram(&scene, &subject, height, En).marking(record.map(|it| &*it.name)).draw();
     svg::document(

@@ -5,7 +5,6 @@ use std::rc::Rc;
 use highwater_engine::Cluster;
 use highwater_protocol::BrokerId;
 
-use crate::concept::Detail;
 use crate::model::Scenario;
 use crate::outcome::user_partitions;
 use crate::roles::Names;
@@ -37,7 +36,7 @@ pub(crate) fn placeholders(text: &str) -> impl Iterator<Item = &str> {
 pub fn value_name<'a>(text: &'a Text, scenario: &Scenario) -> Option<&'a str> {
     [text.english(), text.korean()].into_iter().flat_map(placeholders).find(|name| {
         let mut actions = scenario.script.iter().map(|statement| &statement.action);
-        VALUES.contains(name) || Detail::NAMES.iter().any(|(detail, _)| detail == name)
+        VALUES.contains(name) || ["leo", "lso"].contains(name)
             || actions.any(|action| matches!(action, Action::Template(template) if template.name.as_deref() == Some(name)))
     })
 }

@@ -35,7 +35,7 @@ impl Concept {
 /// A part of the picture that `show` names.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub enum Detail {
-    /// Each replica's own high watermark. Every other detail includes this one.
+    /// Each replica's own high watermark.
     HighWatermark,
     /// Each replica's log end offset.
     Leo,
@@ -45,6 +45,18 @@ pub enum Detail {
     EpochCheckpoint,
     /// Each replica's entry in `replication-offset-checkpoint`.
     HighWatermarkCheckpoint,
+    /// Each follower's fetch request with its response, and what the leader knows of the followers.
+    Fetch,
+    /// How long the leader has held a fetch request. It includes [`Detail::Fetch`].
+    FetchWait,
+    /// Every replica, even if replication plays no part in the run.
+    Replicas,
+    /// What the consumers have done outside Kafka.
+    Effects,
+    /// Each partition's line of `kafka-topics.sh --describe`.
+    Describe,
+    /// The metric with this name.
+    Metric(&'static str),
 }
 
 impl Detail {
@@ -55,5 +67,27 @@ impl Detail {
         ("lso", Detail::Lso),
         ("leader-epoch-checkpoint", Detail::EpochCheckpoint),
         ("replication-offset-checkpoint", Detail::HighWatermarkCheckpoint),
+        ("fetch", Detail::Fetch),
+        ("fetch-wait", Detail::FetchWait),
+        ("replicas", Detail::Replicas),
+        ("effects", Detail::Effects),
+        ("describe", Detail::Describe),
+        metric("UnderReplicatedPartitions"),
+        metric("UnderMinIsrPartitionCount"),
+        metric("AtMinIsrPartitionCount"),
+        metric("OfflinePartitionsCount"),
+        metric("IsrShrinksPerSec"),
+        metric("IsrExpandsPerSec"),
+        metric("UncleanLeaderElectionsPerSec"),
     ];
+
+    /// Whether the detail is an offset or a file of each replica. Such a detail includes each replica's own high watermark.
+    #[must_use]
+    pub fn is_of_replica(self) -> bool {
+        !matches!(self, Detail::Replicas | Detail::Effects | Detail::Describe | Detail::Metric(_))
+    }
+}
+
+const fn metric(name: &'static str) -> (&'static str, Detail) {
+    (name, Detail::Metric(name))
 }

@@ -6,14 +6,17 @@ use std::rc::Rc;
 
 use highwater_engine::Node;
 use highwater_engine::capacity::Amount;
+use highwater_engine::event::ElectedFrom;
 use highwater_engine::metadata_loss::{MetadataCopy, MetadataLoss};
 use highwater_engine::obstacle::RetryLimit;
 use highwater_engine::table::SmallMap;
+use highwater_engine::timeouts::RunningTimeout;
 use highwater_phrase::application::ApplicationLabel;
 use highwater_protocol::{BrokerId, BrokerSet};
 
 use crate::draw::Style;
 use crate::model::{GroupView, PartitionView, Scene, Span};
+use crate::records::{RecordProperties, TransactionState};
 
 /// A short text and its tone.
 pub(crate) type Chip = (ApplicationLabel, Style);
@@ -25,6 +28,24 @@ pub(crate) struct ApplicationPanel {
     pub(crate) owner: Option<Rc<str>>,
     pub(crate) title: ApplicationLabel,
     pub(crate) chips: Vec<Chip>,
+}
+
+impl ApplicationPanel {
+    pub(crate) fn new(title: ApplicationLabel, chips: Vec<Chip>) -> ApplicationPanel {
+        ApplicationPanel { owner: None, title, chips }
+    }
+
+    pub(crate) fn of(self, owner: Option<Rc<str>>) -> ApplicationPanel {
+        ApplicationPanel { owner, ..self }
+    }
+}
+
+/// The controllers that run, against the number that a majority needs.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub(crate) struct QuorumCount {
+    pub(crate) running: usize,
+    pub(crate) total: usize,
+    pub(crate) majority: usize,
 }
 
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -102,6 +123,28 @@ pub struct SceneSnapshot {
     pub(crate) has_clients: bool,
     pub(crate) mirrored_offsets: SmallMap<u16, crate::copies::MirroredOffsets>,
     pub(crate) sizes: SmallMap<u8, crate::sizes::BrokerSizes>,
+    pub(crate) consumers: crate::consumers::Consumers,
+    /// The transactional records, by name.
+    pub(crate) transactions: SmallMap<Rc<str>, TransactionState>,
+    pub(crate) quorum: Option<QuorumCount>,
+    /// Where each controller's metadata log ends.
+    pub(crate) metadata_ends: SmallMap<u8, u32>,
+    /// Of several partitions, those that don't accept the producer's writes, and those that have lost a record.
+    pub(crate) unwritable: Vec<u16>,
+    pub(crate) with_losses: Vec<u16>,
+    // The remaining fields are empty until `with_past` fills them in.
+    pub(crate) exchanges: Vec<crate::exchange::Exchange>,
+    /// The log end that the leader knows for each follower.
+    pub(crate) known_ends: Vec<(u8, Option<u32>)>,
+    pub(crate) timeouts: Vec<RunningTimeout>,
+    /// The records of the leaders, by partition and offset.
+    pub(crate) records: SmallMap<(u16, u32), RecordProperties>,
+    /// The leader of each partition that has had an election since the previous moment.
+    pub(crate) elections: SmallMap<u16, (u8, ElectedFrom)>,
+    /// The running brokers outside an ISR whose last shutdown the controller found unclean.
+    pub(crate) unclean_shutdowns: BrokerSet,
+    /// Whether a broker has restarted since the previous moment without the controller noticing.
+    pub(crate) has_missed_restart: bool,
 }
 
 impl SceneSnapshot {

@@ -1,7 +1,7 @@
 //! The picture of a cluster that figures and the playground share.
 //!
 //! The producer's lane is above the brokers, which are cards with aligned offsets. They keep their rows, and the ISR is a band over
-//! its members. Consumers and controllers stand beside them, or above and below in a narrow picture. A diagram is laid out for
+//! its members. The consumers' lanes follow. Controllers stand beside them, or above in a narrow picture. A diagram is laid out for
 //! the size it is given and never scaled: with less room, labels get shorter and details are left out.
 //!
 //! A detailed diagram has one more layer: `details` on each replica, and the `requests` in flight.
@@ -9,23 +9,26 @@
 mod brokers;
 mod canvas;
 mod checkpoints;
+mod collapsed;
 mod columns;
+mod controllers;
 mod copies;
 mod details;
 mod drawing;
+mod exchanges;
 mod flights;
 mod footer;
 mod frame;
-mod group;
 mod headings;
 mod hosts;
+mod lanes;
 mod legend;
 mod links;
+mod map;
 mod membership;
-mod nodes;
+mod notes;
 mod offsets;
 mod panels;
-mod peers;
 mod producer;
 mod progress;
 mod racks;
@@ -36,6 +39,7 @@ mod sequence;
 mod subject;
 mod target;
 mod text;
+mod timeouts;
 mod watermark;
 mod window;
 
@@ -60,6 +64,8 @@ pub use flights::Route;
 use frame::Frame;
 #[doc(hidden)]
 pub use legend::legend;
+#[doc(hidden)]
+pub use map::has_room_for_logs;
 #[doc(hidden)]
 pub use remarks::Remark;
 pub use subject::Subject;
@@ -86,6 +92,8 @@ pub struct Diagram<'a> {
     is_detailed: bool,
     is_touch: bool,
     is_compact: bool,
+    is_map: bool,
+    has_wires: bool,
     has_replica_details: bool,
     marked: Option<&'a str>,
     marked_brokers: BrokerSet,
@@ -111,6 +119,8 @@ impl<'a> Diagram<'a> {
             is_detailed: false,
             is_touch: false,
             is_compact: false,
+            is_map: false,
+            has_wires: true,
             has_replica_details: true,
             marked: None,
             marked_brokers: BrokerSet::default(),
@@ -159,6 +169,30 @@ impl<'a> Diagram<'a> {
     #[must_use]
     pub fn compact(self) -> Self {
         Diagram { is_compact: true, ..self }
+    }
+
+    /// Draws only the links that are cut, and those of a client that uses another broker than the leader.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn without_wires(self) -> Self {
+        Diagram { has_wires: false, ..self }
+    }
+
+    /// Draws several partitions as a map if their logs don't fit side by side.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn with_map(mut self) -> Self {
+        let has_traffic = self.subject.has_traffic && self.is_interactive;
+        self.is_map = !self.is_detailed
+            && !has_room_for_logs(self.scene.partitions.len(), self.size.width, has_traffic);
+        if self.is_map {
+            self.subject.producer &= self.is_interactive && !self.is_compact;
+            self.subject.consumer = false;
+            self.subject.focus.notes.clear();
+            self.subject.focus.requests = Default::default();
+            self.has_wires = false;
+        }
+        self
     }
 
     /// Keeps the record with this name in the picture, and outlines each copy of it.
@@ -279,20 +313,34 @@ impl<'a> Diagram<'a> {
         let columns = Columns::new(self, &frame);
         let mut canvas = Canvas::new(self, &frame, &columns);
         racks::draw(&mut canvas);
-        headings::draw(&mut canvas);
         footer::draw(&mut canvas);
         links::draw(&mut canvas);
-        brokers::draw(&mut canvas);
-        watermark::draw(&mut canvas);
+        if self.is_map {
+            map::draw(&mut canvas);
+        } else {
+            headings::draw(&mut canvas);
+        }
+        if self.is_collapsed() {
+            collapsed::draw(&mut canvas);
+        } else {
+            brokers::draw(&mut canvas);
+            watermark::draw(&mut canvas);
+        }
         let writes = producer::draw(&mut canvas);
-        group::draw(&mut canvas);
+        notes::draw(&mut canvas);
+        lanes::draw(&mut canvas);
         copies::draw(&mut canvas);
-        nodes::draw(&mut canvas);
-        let omits_details = canvas.omits_details || columns.added != self.added();
+        controllers::draw(&mut canvas);
+        timeouts::draw(&mut canvas);
+        exchanges::draw(&mut canvas);
+        let omits_details =
+            canvas.omits_details || frame.omits_rows || columns.added != self.added();
+        let replicas_button = canvas.replicas_button;
         let (picture, targets, terms) = canvas.finish();
         let requests = requests::in_flight(self, &frame);
         Drawing {
             omits_details,
+            replicas_button,
             colours_epochs: self.colours_epochs(),
             picture,
             targets,
@@ -318,10 +366,15 @@ impl<'a> Diagram<'a> {
         parts.extend(hosts::describe(self));
         parts.extend(headings::describe(self));
         parts.extend(progress::describe(self));
-        parts.extend(group::describe(self));
+        parts.extend(if self.is_map { map::describe(self) } else { Vec::new() });
+        parts.extend(remarks::describe(self));
+        parts.extend(notes::describe(self));
+        parts.extend(exchanges::describe(self));
+        parts.extend(timeouts::describe(self));
+        parts.extend(lanes::describe(self));
         parts.extend(panels::describe(self));
         parts.extend(copies::describe(self));
-        parts.extend(nodes::describe(self));
+        parts.extend(controllers::describe(self));
         parts.extend(producer::describe(self));
         parts.join(". ")
     }
@@ -366,13 +419,17 @@ impl<'a> Diagram<'a> {
     }
 
     fn shows_own_watermarks(&self) -> bool {
-        self.is_detailed || self.has_replica_details && !self.is_compact
+        let has_details = self.has_replica_details && !self.is_compact && !self.is_map;
+        self.is_detailed || has_details || self.added().lso
     }
 
     /// The details that a figure adds. An interactive diagram has its detailed view instead.
     fn added(&self) -> Added {
-        if self.is_interactive || self.is_detailed || self.is_compact {
+        if self.is_detailed || self.is_map {
             Added::default()
+        } else if self.is_interactive || self.is_compact {
+            // The LSO is why a consumer waits, so it stays wherever the row has room.
+            Added { lso: self.subject.added.lso && self.is_collapsed(), ..Added::default() }
         } else {
             self.subject.added
         }
@@ -427,7 +484,7 @@ impl Scene {
     }
 
     /// The replica that the controller lists as a partition's leader.
-    fn leader(&self, partition: u16) -> Option<&LaneView> {
+    pub(crate) fn leader(&self, partition: u16) -> Option<&LaneView> {
         let leader = self.partitions.iter().find(|view| view.id == partition)?.leader?;
         self.replicas(partition).find(|lane| lane.broker == leader)
     }

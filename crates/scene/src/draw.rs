@@ -138,6 +138,10 @@ pub(crate) mod key {
     pub(crate) const RACKS: u32 = 11;
     pub(crate) const MIRROR: u32 = 12;
     pub(crate) const COPIES: u32 = 13;
+    pub(crate) const EXCHANGES: u32 = 90;
+    pub(crate) const TIMEOUT: u32 = 91;
+    pub(crate) const NOTES: u32 = 92;
+    pub(crate) const COLLAPSED: u32 = 93;
     pub(crate) const BROKER: u32 = 100;
     pub(crate) const VOTER: u32 = 400;
     pub(crate) const MEMBER: u32 = 700;

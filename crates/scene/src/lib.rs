@@ -12,13 +12,20 @@
 mod application;
 mod build;
 mod compat;
+#[doc(hidden)]
+pub mod consumers;
 mod copies;
 pub mod describe;
 pub mod diagram;
 pub mod draw;
+#[doc(hidden)]
+pub mod exchange;
+#[doc(hidden)]
+pub mod focus;
 pub mod layout;
 pub mod mark;
 pub mod model;
+mod records;
 #[doc(hidden)]
 pub mod sequence;
 mod sizes;

@@ -65,12 +65,6 @@ impl Stage {
         )
     }
 
-    /// The height that the picture of a run needs at any time.
-    #[must_use]
-    pub fn least_height_of(self, scene: &SceneSnapshot, subject: &Subject, lang: Lang) -> i32 {
-        self.diagram(scene, subject, 0, lang).least_height()
-    }
-
     /// One of its pictures. Stacked pictures leave out the consumer.
     #[must_use]
     pub fn diagram<'a>(
@@ -89,9 +83,9 @@ impl Stage {
             Diagram::of(scene, &subject, PictureSize { width, height }, lang).interactive();
         let diagram = if self.has_two { diagram.one_of_two() } else { diagram };
         if !self.has_details || self.is_stacked() || self.has_two && width < DETAILS_WIDTH {
-            diagram.compact()
+            diagram.compact().with_map()
         } else {
-            diagram
+            diagram.with_map()
         }
     }
 }

@@ -6,6 +6,7 @@
 mod alignment;
 pub mod cause;
 pub mod faults;
+pub mod focus;
 pub mod label;
 pub mod moments;
 mod remarks;

@@ -2,6 +2,7 @@
 //! results and scenes from here.
 
 mod moments;
+mod scenes;
 mod text;
 
 use std::cell::OnceCell;
@@ -10,17 +11,17 @@ use std::rc::Rc;
 use highwater_answers::assessment::Assessment;
 use highwater_answers::changed::Change;
 use highwater_answers::narration::events_between;
+use highwater_engine::Event;
 use highwater_engine::mirror::Site;
-use highwater_engine::{Cluster, Event};
 use highwater_protocol::lag::Millis;
 use highwater_scenario::model::Scenario;
 use highwater_scenario::settings::Scope;
 use highwater_scenario::{Direction, Settings, Timeline};
-use highwater_scene::SceneSnapshot;
-use highwater_scene::diagram::Subject;
+use highwater_scene::focus::Focus;
 
 use crate::moments::Moments;
 use crate::result::{RunResult, Side};
+pub use scenes::View;
 
 /// One of the two runs.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -82,6 +83,8 @@ pub struct Storyboard {
     judged_until: Millis,
     /// The moments of the result, which are computed on first use.
     moments: OnceCell<Moments>,
+    /// The same for the focus of the pictures.
+    focus: OnceCell<Focus>,
     /// The time of the healthy write with which the moments begin, if they are to introduce replication.
     pub introduction: Option<Millis>,
 }
@@ -102,6 +105,7 @@ impl Storyboard {
             result: None,
             judged_until: 0,
             moments: OnceCell::new(),
+            focus: OnceCell::new(),
             introduction: None,
         }
     }
@@ -124,7 +128,7 @@ impl Storyboard {
     pub fn update(&mut self, before: Option<Before>, selected: Option<Site>, needs_result: bool) {
         self.play_before(before);
         self.show(selected);
-        (self.change, self.result, self.moments) = Default::default();
+        (self.change, self.result, self.moments, self.focus) = Default::default();
         if let Some(PlayedBefore { choice: before, run, .. }) = &mut self.before
             && self.now.follows_script()
             && before.differs_from(&self.now)
@@ -157,7 +161,8 @@ impl Storyboard {
         if saved.judged_until != self.judged_until {
             self.extend_until(saved.judged_until);
             (self.change, self.result) = (saved.change, Some(saved.result));
-            (self.judged_until, self.moments) = (saved.judged_until, OnceCell::new());
+            self.judged_until = saved.judged_until;
+            (self.moments, self.focus) = Default::default();
         }
     }
 
@@ -232,20 +237,6 @@ impl Storyboard {
             .map_or_else(|| Assessment::of(&self.now), |result| result.now.assessment)
     }
 
-    /// What the picture of a run draws. It leaves room for whatever the other run has, but its racks and consumers are its own.
-    #[must_use]
-    pub fn subject(&self, which: Which) -> Subject {
-        let own = self.run(which);
-        let mut subject = Subject::default();
-        if self.result().is_some_and(|result| result.before().is_some()) {
-            let other = self.run(if which == Which::Now { Which::Before } else { Which::Now });
-            subject.add_run(other.last(), other.events());
-            subject.members.clear();
-        }
-        subject.add_run(own.last(), own.events());
-        subject
-    }
-
     /// A run and its position, while the present run is at this position and time.
     #[must_use]
     pub fn shown(&self, which: Which, position: usize, time: Millis) -> (&Timeline, usize) {
@@ -255,13 +246,6 @@ impl Storyboard {
             }
             _ => (&self.now, position),
         }
-    }
-
-    /// The scene of a run, while the present run is at this position and time.
-    #[must_use]
-    pub fn scene(&self, which: Which, position: usize, time: Millis) -> SceneSnapshot {
-        let (run, position) = self.shown(which, position, time);
-        scene(run, position, &run.state_at(position), &recent_events(run, position), None)
     }
 }
 
@@ -273,16 +257,6 @@ impl RunResult {
             Which::Now => Some(&self.now),
         }
     }
-}
-
-fn scene(
-    run: &Timeline,
-    position: usize,
-    state: &Cluster,
-    recent: &[&Event],
-    around: Option<u32>,
-) -> SceneSnapshot {
-    SceneSnapshot::around(state, recent, around).in_pair(&run.clusters_at(position), run.shown())
 }
 
 /// The cluster in which two runs differ. With equal outcomes, it is the one whose settings do. After a failover, the result is about the target.

@@ -12,7 +12,7 @@ use crate::intent::Intent;
 const RULER: i32 = 64;
 
 /// The room for the pictures; `None` while their frame is hidden.
-pub(super) fn room(frame: &Element) -> Option<(i32, i32)> {
+fn room(frame: &Element) -> Option<(i32, i32)> {
     // Larger text makes the room smaller, so nothing is scaled down to fit.
     let ruler = frame.first_element_child().map_or(RULER, |ruler| ruler.client_width()).max(1);
     let (width, height) = (frame.client_width(), frame.client_height());

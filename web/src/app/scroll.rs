@@ -7,6 +7,9 @@ use crate::intent::{Intent, Menu, Panel};
 use crate::page;
 use crate::store::Store;
 
+/// The height that a phone has for a picture, between a scenario's title and its caption.
+const PICTURE_BELOW_TITLE: i32 = 400;
+
 /// Called before the store applies the intent.
 pub(super) fn follow(intent: &Intent, store: &Store) {
     if !page::is_small() || store.options.embed {
@@ -25,8 +28,10 @@ pub(super) fn follow(intent: &Intent, store: &Store) {
         Intent::Operate(_) | Intent::Show(Some(Panel::Operations)) if store.is_calm() => to_picture,
         Intent::Act(_) if has_operations => || page::scroll_to(".say"),
         _ if intent.starts_playback() => || page::scroll_to(".stage-frame"),
-        // The caption of a script stays on the screen, and covers its picture until the settings make room.
-        Intent::TogglePlay | Intent::ToMoment(_) | Intent::Step(..) if has_captions => {
+        // The caption of a script stays on the screen, and covers a high picture until the settings make room.
+        Intent::TogglePlay | Intent::ToMoment(_) | Intent::Step(..)
+            if has_captions && store.least_height() > PICTURE_BELOW_TITLE =>
+        {
             || page::scroll_to_top(".figure")
         }
         // The menu covers the lower half of the screen.

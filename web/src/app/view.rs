@@ -6,14 +6,14 @@ use highwater_phrase::moments;
 use highwater_storyboard::moments::Moments;
 use yew::prelude::*;
 
-use super::{App, observers};
+use super::App;
 use crate::components::{
     About, Actions, Answer, ChallengeBanner, Compare, Definition, Dials, Explorer, FailureTable,
     Failures, Header, InForce, MoreSettings, Narration, NextStep, Notices, OpenFull, OpenMenu,
     Operate, Outcome, PairBar, Placement, Questions, Quiz, ResultLines, Runs, Score, Script,
     SettingsGrid, StressTest, Summary, Tabs, Tools, Transport, Ui, Verdict, Why,
 };
-use crate::intent::{Intent, Panel};
+use crate::intent::Panel;
 use crate::store::{Slot, Which};
 
 /// On a phone, the caption of a taller picture would be more than a screen away from its first broker.
@@ -26,9 +26,6 @@ pub(super) struct Revisions {
     run: u64,
     /// Also counts each new position.
     position: u64,
-    /// The revision and the time in µs that the pictures keep until their room is measured. The texts of a new run take
-    /// more or less of that room, so pictures that were drawn with them would have to be drawn again.
-    pub(super) held_pictures: Option<(u64, u64)>,
 }
 
 /// What playback can change.
@@ -38,7 +35,6 @@ pub(super) struct Progress {
     playing: bool,
     positions: [usize; 2],
     moment: Option<usize>,
-    micros: u64,
     /// Stacked pictures have their own heights, whatever the room.
     pub(super) is_stacked: bool,
 }
@@ -47,9 +43,6 @@ impl Revisions {
     /// Counts an update, and returns whether it was more than playback.
     pub(super) fn advance(&mut self, is_frame: bool, before: Progress, after: Progress) -> bool {
         let is_new = !is_frame || (before.run, before.playing) != (after.run, after.playing);
-        if before.run != after.run && !after.is_stacked {
-            self.held_pictures.get_or_insert((self.position, before.micros));
-        }
         self.run += u64::from(is_new);
         self.position += u64::from(
             is_new || (before.positions, before.moment) != (after.positions, after.moment),
@@ -65,19 +58,8 @@ impl App {
             run: store.run(),
             playing: store.is_playing(),
             moment: store.moment_index(),
-            micros: store.micros(),
             is_stacked: store.stage().is_stacked(),
             positions: [Which::Before, Which::Now].map(|it| store.shown(it).1),
-        }
-    }
-
-    /// Releases the held pictures at the height that is left for them. The width stays, since the old pictures can cause a scrollbar.
-    pub(super) fn fit_pictures(&mut self) {
-        self.revisions.held_pictures = None;
-        let room = self.stage.cast().and_then(|frame| observers::room(&frame));
-        let (width, old_height) = self.store.borrow().size;
-        if let Some((_, height)) = room.filter(|(_, height)| *height != old_height) {
-            self.store.borrow_mut().apply(Intent::Resize(width, height));
         }
     }
 
@@ -97,8 +79,6 @@ impl App {
         let has_result = store.result().is_some();
         let shows_cause = store.shown_cause().is_some();
         let is_tall = !store.is_fitted() && store.least_height() > TALL_PICTURE;
-        let (pictures, micros) =
-            self.revisions.held_pictures.unwrap_or((self.revisions.position, store.micros()));
         let class = classes!(
             "page",
             has_result.then_some("has-result"),
@@ -127,7 +107,7 @@ impl App {
                             if shows_cause { <Why ..run() /> }
                             <div class="stage-frame" hidden={shows_cause} ref={&self.stage} ~style={format!("--least:{}", store.least_height())}>
                                 <div class="ruler" aria-hidden="true" />
-                                <Runs ui={self.ui(pictures)} {micros} />
+                                <Runs ui={moment()} micros={store.micros()} />
                             </div>
                             <div class={classes!("story", is_tall.then_some("follows"))}>
                                 <div class="say" tabindex="0">

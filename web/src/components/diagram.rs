@@ -20,7 +20,7 @@ use super::controls::Range;
 use super::shapes::{class_text, elements};
 use super::terms::PictureTerms;
 use super::{Ui, percent};
-use crate::intent::{Intent, Menu};
+use crate::intent::{Intent, Menu, Partitions};
 use crate::store::{Scenes, Store, Which};
 
 /// A diagram at one position.
@@ -157,7 +157,9 @@ fn Targets(TargetsProps { ui, drawing, which }: &TargetsProps) -> Html {
             | TargetKind::Link { .. }
             | TargetKind::Region { .. }
             | TargetKind::ClientMenu(_)
-            | TargetKind::Partition(_) => None,
+            | TargetKind::Partition(_)
+            | TargetKind::OpenPartition(_)
+            | TargetKind::Replicas => None,
         };
         // The drawer lists all records and details, and the menus all links. Of these, Tab stops only at lost records and cut links.
         let is_skipped = *which == Which::Before
@@ -197,6 +199,7 @@ fn Targets(TargetsProps { ui, drawing, which }: &TargetsProps) -> Html {
     let is_offered = |target: &&Target| match intent(&target.kind, ids) {
         // A frame has no drawer for the operations.
         Intent::Operate(_) => !store.options.embed,
+        Intent::OpenPartitions(_) => store.has_placement(),
         // Answers and menus are about the present run.
         Intent::Ask(_) => *which == Which::Now,
         Intent::OpenMenu(Menu::Node(Node::Broker(id))) => {
@@ -224,6 +227,8 @@ fn intent(kind: &TargetKind, ids: &NodeIds) -> Intent {
         TargetKind::Menu(id) => Intent::OpenMenu(Menu::Node(Node::Broker(BrokerId(id)))),
         TargetKind::ClientMenu(node) => Intent::OpenMenu(Menu::Node(node)),
         TargetKind::Partition(id) => Intent::Operate(PartitionId(id)),
+        TargetKind::OpenPartition(id) => Intent::OpenPartitions(Partitions::One(PartitionId(id))),
+        TargetKind::Replicas => Intent::ToggleReplicas,
         TargetKind::Record { mark, .. }
         | TargetKind::HighWatermark(mark)
         | TargetKind::Region { mark, .. }

@@ -1,7 +1,7 @@
-//! Where the partitions of the present run are. A press opens one of them.
+//! The tabs of the partitions: one for all of them, and one for the logs of each.
 
 use highwater_phrase::result as words;
-use highwater_protocol::BrokerId;
+use highwater_protocol::{BrokerId, PartitionId};
 use highwater_scenario::outcome::user_partitions;
 use yew::prelude::*;
 
@@ -10,7 +10,7 @@ use crate::intent::{Intent, Partitions};
 
 #[component]
 pub(crate) fn Placement(ui: &Ui) -> Html {
-    let (store, locale) = (ui.store(), ui.locale());
+    let store = ui.store();
     if !store.has_placement() {
         return Html::default();
     }
@@ -21,6 +21,8 @@ pub(crate) fn Placement(ui: &Ui) -> Html {
         [] => "–".to_owned(),
         _ => state.node_ids().join(brokers.iter().copied()),
     };
+    let is_one_topic =
+        user_partitions(&state).count() == state.topic_partitions(PartitionId(0)).count();
     let button = |id| {
         let (partition, name) = (state.registration(id)?, state.config().partition_name(id));
         let title = words::placed(
@@ -31,15 +33,15 @@ pub(crate) fn Placement(ui: &Ui) -> Html {
             ids(&partition.isr),
         );
         let has_loss = lost.keys().any(|batch| state.ledger().batch(*batch).partition == id);
-        let replicas = partition.replicas.iter().map(|broker| {
-            let leads = (partition.leader == Some(*broker)).then_some("leads");
-            let class = classes!(leads, (!partition.isr.contains(broker)).then_some("behind"));
-            html! { <span {class}>{ locale.id(*broker) }</span> }
-        });
+        let number = state
+            .config()
+            .partition(id)
+            .filter(|_| is_one_topic)
+            .map(|(_, number)| format!("P{number}"));
         Some(html! {
             <button type="button" data-testid={format!("open-partition-{}", id.0)} {title} aria-pressed={(Some(id) == opened).to_string()}
                 onclick={ui.send(Intent::OpenPartitions(Partitions::One(id)))}>
-                <b class={classes!(has_loss.then_some("loss"))}>{ name }if has_loss { { " ✗" } }</b>{ for replicas }
+                <b class={classes!(has_loss.then_some("loss"))}>{ number.unwrap_or(name) }if has_loss { { " ✗" } }</b>
             </button>
         })
     };

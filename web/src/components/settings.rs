@@ -97,13 +97,23 @@ pub(crate) fn Dials(DialsProps { ui, in_force }: &DialsProps) -> Html {
         "unclean-now",
         (in_force.is_unclean != at.unclean).then(|| state.text(lang).to_owned()),
     );
+    let is_unfolded = use_state(|| false);
+    let can_fold = has_title(&store) && store.is_narrow();
+    let folding = can_fold.then(|| {
+        let (state, is_open) = (is_unfolded.clone(), *is_unfolded);
+        html! {
+            <button type="button" class="unfold" data-testid="unfold-settings" aria-expanded={is_open.to_string()}
+                onclick={move |_| state.set(!is_open)}>{ Label::Settings.text(lang) }</button>
+        }
+    });
+    let is_folded = |setting| can_fold && !*is_unfolded && !store.depends_on(setting);
     html! {
-        <section class="dials tile" aria-label={Label::Settings.text(lang)}>
-            if !store.options.embed { { subject(ui) } }
+        <section class={classes!("dials", "tile", can_fold.then_some("foldable"))} aria-label={Label::Settings.text(lang)}>
+            if !store.options.embed { { subject(ui, folding) } }
             if store.timeline().pair().is_some() { <b class="dials-cluster">{ highwater_phrase::mirror::title(lang, store.timeline().shown()) }</b> }
-            { count(ui, Setting::ReplicationFactor, Term::Replica, rf, (at.rf, most)) }
-            { count(ui, Setting::MinInsyncReplicas, Term::Minimum, min_isr, (at.min_isr, most)) }
-            <div class="dial">
+            if !is_folded(Setting::ReplicationFactor) { { count(ui, Setting::ReplicationFactor, Term::Replica, rf, (at.rf, most)) } }
+            if !is_folded(Setting::MinInsyncReplicas) { { count(ui, Setting::MinInsyncReplicas, Term::Minimum, min_isr, (at.min_isr, most)) } }
+            <div class="dial" hidden={is_folded(Setting::UncleanElection)}>
                 <span id="unclean-name">{ term(ui, Text::Unclean.text(lang), Term::UncleanElection) }{ unclean }</span>
                 <span class="segments" role="group" aria-labelledby="unclean-name" title={Setting::UncleanElection.row().name}>
                     for (id, text, is_on) in [("unclean-off", Text::Off, false), ("unclean-on", Text::On, true)] {
@@ -111,11 +121,11 @@ pub(crate) fn Dials(DialsProps { ui, in_force }: &DialsProps) -> Html {
                     }
                 </span>
             </div>
-            <div class="dial">
+            <div class="dial" hidden={is_folded(Setting::Acks)}>
                 <span>{ term(ui, "acks", Term::Acks) }</span>
                 <span class="segments" role="group" aria-label={Label::AcksForAll.text(lang)} data-testid="acks">{ for acks }</span>
             </div>
-            <div class="dial">
+            <div class="dial" hidden={is_folded(Setting::Kafka)}>
                 <span>{ "Kafka" }{ version }</span>
                 { kafka::common(ui) }
             </div>
@@ -124,12 +134,15 @@ pub(crate) fn Dials(DialsProps { ui, in_force }: &DialsProps) -> Html {
     }
 }
 
-/// The title of a library scenario, and the switch of a scenario's `contrast`.
-fn subject(ui: &Ui) -> Html {
-    let store = ui.store();
+fn has_title(store: &Store) -> bool {
     let source = &store.choices().source;
-    let has_title =
-        matches!(source, Source::Library(_)) && !source.is_of_playground() && store.is_calm();
+    matches!(source, Source::Library(_)) && !source.is_of_playground() && store.is_calm()
+}
+
+/// The title of a library scenario, the switch of a scenario's `contrast`, and the button that unfolds the other settings.
+fn subject(ui: &Ui, folding: Option<Html>) -> Html {
+    let store = ui.store();
+    let has_title = has_title(&store);
     let switch = store.contrast().map(|contrast| {
         let sides = contrast.sides.map(|side| {
             (format!("side-{}", side.value), side.value, side.is_shown, Intent::Try(side.settings))
@@ -141,6 +154,7 @@ fn subject(ui: &Ui) -> Html {
             <div class="subject">
                 if has_title { <b aria-hidden="true" data-testid="shown-title">{ store.title() }</b> }
                 { for switch }
+                { for folding }
             </div>
         }
     }

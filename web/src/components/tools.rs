@@ -36,7 +36,7 @@ pub(crate) fn Tools(ui: &Ui) -> Html {
     });
     html! {
         <div class="tools">
-            if !store.is_finding() {
+            if !store.is_finding() && !store.is_calm() {
                 <ul class="legend">
                     for (class, name) in LEGEND { <li><i {class} />{ name.text(lang) }</li> }
                     if store.scenario().group().is_some() { <li><i class="rebalancing" />{ tradeoffs::rebalancing(lang) }</li> }

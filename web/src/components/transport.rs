@@ -1,11 +1,11 @@
-//! The playback controls, which are the same in every mode.
+//! The playback controls.
 
-use highwater_phrase::{Label, moments as words};
+use highwater_phrase::Label;
 use highwater_scenario::Direction;
 use yew::prelude::*;
 
 use super::controls::Select;
-use super::timeline::Scrubber;
+use super::timeline::{Scrubber, bar_moments, moment_buttons};
 use super::{Ui, filtered};
 use crate::intent::Intent;
 use crate::store::SPEEDS;
@@ -25,37 +25,25 @@ pub(crate) fn Transport(ui: &Ui) -> Html {
         .enumerate()
         .map(|(index, name)| (index.to_string(), (*name).to_owned()))
         .collect();
+    let moments =
+        store.moments().filter(|moments| moments.list.len() > 1 && bar_moments(&store).is_none());
     html! {
         <div class="transport">
             <div class="play-controls">
                 { button(ui, "play", play, icon, Intent::TogglePlay) }
                 { button(ui, "step-back", Label::StepBack, BACK, Intent::Step(Direction::Backward, None)) }
-                { for moments(ui) }
+                { for moments.map(|moments| moment_buttons(ui, moments)) }
                 { button(ui, "step", Label::Step, STEP, Intent::Step(Direction::Forward, None)) }
             </div>
             <div class="timeline">
                 <Scrubber ..ui.clone() />
-                <Select id="speed" label={Label::Speed.text(lang)} {options} value={store.speed.to_string()}
-                    onchange={filtered(&ui.on, |value: String| value.parse().ok().map(Intent::Speed))} />
+                if !store.is_calm() {
+                    <Select id="speed" label={Label::Speed.text(lang)} {options} value={store.speed.to_string()}
+                        onchange={filtered(&ui.on, |value: String| value.parse().ok().map(Intent::Speed))} />
+                }
             </div>
         </div>
     }
-}
-
-fn moments(ui: &Ui) -> Option<Html> {
-    let store = ui.store();
-    let moments = store.moments().filter(|moments| moments.list.len() > 1)?;
-    let buttons = moments.list.iter().enumerate().map(|(index, moment)| {
-        let (number, title) = (index + 1, moment.title(ui.lang));
-        html! {
-            <button type="button" data-testid={format!("moment-{number}")} aria-label={format!("{number} {title}").trim_end().to_owned()}
-                aria-current={(store.moment_index() == Some(index)).then_some("step")}
-                onclick={ui.send(Intent::ToMoment(index))}>{ number }<span>{ " " }{ title }</span></button>
-        }
-    });
-    Some(
-        html! { <div class="moments" role="group" aria-label={words::list(ui.lang)}>{ for buttons }</div> },
-    )
 }
 
 fn button(ui: &Ui, id: &'static str, label: Label, icon: &'static str, intent: Intent) -> Html {

@@ -101,11 +101,7 @@ fn session(past: Past<'_>, event: &Event, broker: BrokerId, say: Say<'_>) -> Opt
     if matches!(cause, Some(Fact::ShutdownAccepted { .. })) {
         return None;
     }
-    let setting = if state.kafka().uses_zookeeper() {
-        "zookeeper.session.timeout.ms"
-    } else {
-        "broker.session.timeout.ms"
-    };
+    let setting = state.session_timeout_setting();
     let millis = state.config().timings.session_timeout;
     // A new active controller has not heard a broker that asked its predecessor to shut down.
     let shutdown = past

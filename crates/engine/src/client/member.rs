@@ -256,6 +256,12 @@ impl GroupConsumer {
         self.is_processing() || self.is_in_commit_sync(now)
     }
 
+    /// The time since the last poll of a member of the group that can't poll now.
+    pub(crate) fn busy_for(&self, now: Millis) -> Option<Millis> {
+        let is_at_risk = self.is_up && self.generation.is_some() && self.is_busy(now);
+        is_at_risk.then(|| now.saturating_sub(self.polled))
+    }
+
     /// Whether the member has fetched records of a partition that it has not finished.
     pub(crate) fn has_records_of(&self, partition: PartitionId) -> bool {
         self.work.iter().any(|task| task.partition == partition)

@@ -37,11 +37,27 @@ impl ProducerInstance {
 }
 
 pub(super) fn delivery_timeout(client: Option<ClientLibrary>, turn: &Turn<'_>) -> Option<Millis> {
-    let Some(client) = client else { return Some(turn.config.timings.delivery_timeout) };
-    turn.hosts.deployment.producer_timeouts.delivery.or(client.defaults().delivery_timeout)
+    delivery_timeout_in(client, &turn.config.timings, &turn.hosts.deployment)
+}
+
+fn delivery_timeout_in(
+    client: Option<ClientLibrary>,
+    timings: &Timings,
+    deployment: &Deployment,
+) -> Option<Millis> {
+    let Some(client) = client else { return Some(timings.delivery_timeout) };
+    deployment.producer_timeouts.delivery.or(client.defaults().delivery_timeout)
 }
 
 impl Cluster {
+    /// The delivery timeout of a batch that the producer holds.
+    pub(crate) fn delivery_timeout_of(&self, batch: BatchId) -> Option<Millis> {
+        let mut queues = self.producer.accumulator.queues.iter();
+        let queue =
+            queues.find(|queue| queue.queued.contains(&batch) || queue.sent(batch).is_some())?;
+        delivery_timeout_in(queue.instance.client, &self.config.timings, self.deployment())
+    }
+
     /// The request timeout of a batch that is in flight.
     #[doc(hidden)]
     #[must_use]

@@ -8,7 +8,7 @@ use highwater_protocol::isr::BrokerStanding;
 use highwater_protocol::lag::Millis;
 use highwater_protocol::leader::HighWatermarkRule;
 use highwater_protocol::replica::Replica;
-use highwater_protocol::{BrokerId, Generation, Offset, PartitionId};
+use highwater_protocol::{BrokerId, BrokerSet, Generation, Offset, PartitionId};
 
 use super::Cluster;
 use crate::broker::{self, Broker};
@@ -160,6 +160,19 @@ impl Cluster {
     #[must_use]
     pub fn standing(&self, broker: BrokerId) -> BrokerStanding {
         self.controller.controller.image().standing(broker)
+    }
+
+    /// The running voters and all voters. `None` unless every controller is a voter by everyone's count.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn running_voters(&self) -> Option<(usize, BrokerSet)> {
+        let voters = self.voters().first()?.voter.voters;
+        let are_all_voters = self
+            .voters()
+            .iter()
+            .all(|node| node.voter.voters == voters && voters.has(node.voter.id, node.voter.disk));
+        let running = self.voters().iter().filter(|node| node.is_up).count();
+        are_all_voters.then_some((running, voters.ids()))
     }
 
     /// How many records the metadata log has, as the controller counts them.

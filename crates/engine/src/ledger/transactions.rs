@@ -5,7 +5,7 @@ use highwater_protocol::transactions::{Belonging, is_delivered};
 
 use super::{Batch, Ledger, ProduceOutcome};
 use crate::ids::TransactionId;
-use crate::transactions::{EndedBy, TransactionEnd, TransactionLog, TransactionPart};
+use crate::transactions::{EndedBy, Transaction, TransactionEnd, TransactionLog, TransactionPart};
 
 impl Ledger {
     /// The transactions.
@@ -24,6 +24,14 @@ impl Ledger {
     #[must_use]
     pub fn part_of(&self, record: RecordId) -> TransactionPart {
         self.batch_of(record).map_or(TransactionPart::None, |(id, _)| self.batch(id).part)
+    }
+
+    /// The transaction in which a record was written.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn transaction_of(&self, record: RecordId) -> Option<&Transaction> {
+        let TransactionPart::Of(id) = self.part_of(record) else { return None };
+        Some(&self.transactions.get(id).transaction)
     }
 
     /// Whether an application can get a record: it is no gap in a log, and no end of a transaction.

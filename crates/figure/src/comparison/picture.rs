@@ -4,7 +4,7 @@ use std::fmt::Write;
 
 use highwater_answers::assessment::ResultLine;
 use highwater_phrase::{Lang, result as words};
-use highwater_scene::diagram::{Diagram, PictureSize, text_width};
+use highwater_scene::diagram::{Added, Diagram, PictureSize, text_width};
 use highwater_scene::draw::{Shape, Style};
 use highwater_scene::sketch::lines;
 use highwater_scene::sketch::travel::Flight;
@@ -56,12 +56,14 @@ impl Pane<'_> {
         subject.omitted.min_isr &= !has_minimum;
         subject.omitted.isr &= !has_minimum && own == others;
         subject.controller = false;
-        let is_compact = self.is_stacked && self.take.timeline().model().details().is_empty();
+        let is_compact = self.is_stacked && subject.added == Added::default();
         subject.consumer &= !is_compact || !self.is_result;
         let diagram = Diagram::of(&self.snapshot, &subject, self.size, lang)
             .offsets(self.take.course)
             .with_replica_details(self.take.has_replica_details)
-            .aligned_with(Some(&other.snapshot));
+            .aligned_with(Some(&other.snapshot))
+            .without_wires()
+            .with_map();
         let diagram = marking(diagram, self.moment);
         if is_compact { diagram.compact() } else { diagram.with_room_for_details() }
     }

@@ -47,6 +47,10 @@ impl Store {
                 self.opened = Some(partitions);
                 self.update_least_height();
             }
+            Intent::ToggleReplicas => {
+                self.has_opened_replicas = !self.has_opened_replicas;
+                self.update_least_height();
+            }
             Intent::Challenge(id) => self.open_challenge(id),
             Intent::SetKafka(kafka) => self.set_kafka(kafka),
             Intent::ResetSettings => self.reset_settings(),

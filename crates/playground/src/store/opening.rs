@@ -168,7 +168,7 @@ impl Store {
         self.last_set = None;
         self.plays_finding = false;
         self.menu = None;
-        (self.pan, self.opened) = (None, None);
+        (self.pan, self.opened, self.has_opened_replicas) = (None, None, false);
         self.position = 0;
         self.derive();
     }

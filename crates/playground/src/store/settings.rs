@@ -52,6 +52,17 @@ impl Store {
         Some(self.explicit(before)).filter(|before| *before != self.dial_settings())
     }
 
+    /// Whether a setting's control belongs with the scenario: its author offers it, or the user has changed it. The
+    /// setting of a `contrast` has its own switch.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn depends_on(&self, setting: Setting) -> bool {
+        let scenario = &self.choices.scenario;
+        let is_switched = scenario.contrast().is_some_and(|[side, _]| side.get(setting).is_some());
+        let is_changed = setting != Setting::Kafka && self.choices.settings.get(setting).is_some();
+        !is_switched && (is_changed || scenario.controls().contains(&setting))
+    }
+
     /// The setting that was changed last.
     #[must_use]
     pub fn last_set(&self) -> Option<Setting> {
@@ -225,7 +236,7 @@ pub fn is_slider(setting: Setting) -> bool {
 }
 
 /// The settings after a control was moved. More replicas bring their brokers, and a client library its `acks`.
-fn with(settings: Settings, setting: Setting, value: Option<u32>) -> Settings {
+pub(super) fn with(settings: Settings, setting: Setting, value: Option<u32>) -> Settings {
     let value = match setting.row().reader_kind() {
         Kind::Number(least, most) => value.map(|value| value.clamp(least, most)),
         _ => value,

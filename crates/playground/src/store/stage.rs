@@ -4,16 +4,15 @@ use highwater_answers::assessment::ResultLine;
 use highwater_engine::PartitionId;
 use highwater_scenario::outcome::user_partitions;
 use highwater_scenario::{Settings, Timeline};
-use highwater_scene::diagram::{Diagram, PictureSize, Subject};
+use highwater_scene::diagram::{Diagram, PictureSize, Subject, has_room_for_logs};
+use highwater_scene::focus::{Focus, Replicas};
 use highwater_scene::stage::{OFFSET_SLIDER, Stage};
 use highwater_scene::{SceneSnapshot, View};
-use highwater_storyboard::cause::Question;
 use highwater_storyboard::moments::MomentKind;
 use highwater_storyboard::result::{RunResult, write_state};
-use highwater_storyboard::runs::recent_events;
+use highwater_storyboard::runs::{self, recent_events};
 
 use super::{Store, Which};
-use crate::caption::has_controller_acted;
 use crate::intent::Partitions;
 
 /// A narrower picture is assumed to be on a phone.
@@ -77,17 +76,46 @@ impl Store {
     #[must_use]
     pub fn has_placement(&self) -> bool {
         let has_several = user_partitions(self.runs.now.last()).nth(1).is_some();
-        has_several && self.runs.now.is_live() && !self.options.detailed && !self.options.embed
+        let can_open = self.runs.now.is_live() || self.needs_map();
+        has_several && can_open && !self.options.detailed && !self.options.embed
     }
 
-    /// The partition that is drawn alone: the user's choice, or the one that the result is about, or the first,
-    /// at which the failures are aimed. A few partitions are all drawn while there is no result.
+    /// Whether all partitions together are drawn as a map.
+    fn needs_map(&self) -> bool {
+        let run = &self.runs.now;
+        !has_room_for_logs(
+            user_partitions(run.last()).count(),
+            self.stage().picture_width(),
+            run.last().has_traffic(),
+        )
+    }
+
+    /// The partition that the moment is about, if that needs its logs. The map shows a fault and what follows from it.
+    fn partition_of_moment(&self) -> Option<PartitionId> {
+        let (result, moments) = (self.result()?, self.moments()?);
+        match self.moment()?.kind {
+            MomentKind::Result if result.cause.is_about_group() => Some(moments.partition),
+            MomentKind::Result => result
+                .now
+                .record
+                .as_ref()
+                .or(result.before().and_then(|side| side.record.as_ref()))
+                .filter(|record| record.is_lost)
+                .map(|record| record.partition),
+            MomentKind::Write | MomentKind::Copies | MomentKind::Step => Some(moments.partition),
+            _ => None,
+        }
+    }
+
+    /// The partition that is drawn alone: the user's choice, or the one that the moment or the result is about, or the
+    /// first, at which the failures are aimed. Otherwise all are drawn, as a map or side by side.
     #[must_use]
     pub fn opened_partition(&self) -> Option<PartitionId> {
         let id = match (self.opened, self.result()) {
             _ if !self.has_placement() => return None,
             (Some(Partitions::All), _) => return None,
             (Some(Partitions::One(id)), _) => Some(id),
+            (None, _) if self.needs_map() => Some(self.partition_of_moment()?),
             (None, Some(result)) => result.partition(),
             (None, None) => {
                 let most = if self.is_narrow() && self.is_calm() { 1 } else { PARTITIONS_TOGETHER };
@@ -103,9 +131,16 @@ impl Store {
     /// The part of a scene that is drawn.
     #[must_use]
     pub fn drawn_part(&self, scene: SceneSnapshot) -> SceneSnapshot {
-        match self.opened_partition() {
+        self.part_of(scene, self.opened_partition())
+    }
+
+    fn part_of(&self, scene: SceneSnapshot, opened: Option<PartitionId>) -> SceneSnapshot {
+        match opened {
             Some(id) if self.shows_groups() => scene.of_partition(id.0),
             Some(id) => scene.of_partition(id.0).without_groups(),
+            None if self.has_placement() && self.needs_map() && !self.shows_groups() => {
+                scene.without_groups()
+            }
             // Its script cuts them only to hold fetches back.
             None if self.is_finding() => scene.without_broker_cuts(),
             // Two pictures of a pair leave a phone no room for brokers without a replica.
@@ -177,8 +212,9 @@ impl Store {
                 course: &self.derived.course,
                 pan: self.pan,
             };
-            return SceneSnapshot::detailed(&run.state_at(position), view)
-                .in_pair(&run.clusters_at(position), run.shown());
+            let (state, focus) = (run.state_at(position), Focus::default());
+            let past = runs::View { position, since: position, recent: &[], focus: &focus };
+            return past.complete(SceneSnapshot::detailed(&state, view), run, &state);
         }
         let held = self.moment().and_then(|moment| {
             self.runs.moment_scene(moment, which, self.position, self.clock.now())
@@ -239,36 +275,50 @@ impl Store {
 
     fn subject(&self, which: Which) -> Subject {
         let before = self.derived.subject_before.as_ref().filter(|_| which == Which::Before);
-        before.unwrap_or(&self.derived.subject).clone()
+        let mut subject = before.unwrap_or(&self.derived.subject).clone();
+        if self.options.detailed {
+            subject.focus = Focus::default();
+        } else if self.options.details && !self.options.embed {
+            subject.focus.replicas = Replicas::Each;
+        } else if self.has_opened_replicas {
+            subject.focus.replicas = subject.focus.replicas.toggled();
+        }
+        // The simple view has a box for the controller only if its link is cut, or if its choice is the point.
+        let has_controller =
+            if self.is_calm() { subject.focus.elections } else { !self.options.embed };
+        subject.controller |= has_controller && !self.stage().is_stacked();
+        subject
     }
 
     fn diagram_of<'a>(&self, which: Which, scene: &'a SceneSnapshot, height: i32) -> Diagram<'a> {
-        let mut subject = self.subject(which);
-        // A controller that appeared between two moments would move the brokers.
-        let reached = self.result().map_or(0, |result| result.now.position).max(self.position);
-        subject.controller |= !self.options.embed
-            && !self.stage().is_stacked()
-            && has_controller_acted(&self.runs.now, self.runs.milestones(), reached);
+        let diagram = self.diagram_with(&self.subject(which), scene, height, self.stage());
+        if self.is_calm() { diagram.without_wires() } else { diagram }
+    }
+
+    fn diagram_with<'a>(
+        &self,
+        subject: &Subject,
+        scene: &'a SceneSnapshot,
+        height: i32,
+        stage: Stage,
+    ) -> Diagram<'a> {
         if self.is_fitted() {
-            let diagram = self.stage().diagram(scene, &subject, height, self.lang);
-            // The simple view shows each replica's high watermark only where a truncation depends on it.
-            let question = self.result().and_then(|result| result.cause.question());
-            if self.is_calm() && !self.runs.now.is_live() && question != Some(Question::Truncation)
-            {
-                return diagram.with_replica_details(false);
-            }
-            return diagram;
+            let diagram = stage.diagram(scene, subject, height, self.lang);
+            // The simple view shows each replica's high watermark only where a truncation or a fetch depends on it.
+            let has_details =
+                !self.is_calm() || self.runs.now.is_live() || subject.focus.requests.of_followers();
+            return diagram.with_replica_details(has_details);
         }
         let size = PictureSize { width: self.size.0, height };
-        let diagram = Diagram::of(scene, &subject, size, self.lang)
+        let diagram = Diagram::of(scene, subject, size, self.lang)
             .interactive()
             .with_replica_details(self.options.details && !self.options.embed);
         if self.options.detailed {
             diagram.detailed()
         } else if self.is_narrow() && !self.options.embed {
-            diagram.for_touch()
+            diagram.for_touch().with_map()
         } else {
-            diagram
+            diagram.with_map()
         }
     }
 
@@ -278,26 +328,31 @@ impl Store {
     }
 
     fn least_height_of(&self, which: Which) -> i32 {
-        let run = self.runs.run(which);
-        let last = run.last();
-        // Room is kept for the clients in either cluster.
-        let in_pair = |scene: SceneSnapshot| {
-            scene.in_pair(run.last_clusters(), run.last_clusters().active_site())
-        };
         if self.options.detailed {
-            let scene = in_pair(SceneSnapshot::detailed(last, View::default()));
+            let (run, clusters) = (self.runs.run(which), self.runs.run(which).last_clusters());
+            // Room is kept for the clients in either cluster.
+            let scene = SceneSnapshot::detailed(run.last(), View::default())
+                .in_pair(clusters, clusters.active_site());
             let diagram = self.diagram(&scene, 0);
             let slider = if diagram.draw().has_folds() { OFFSET_SLIDER } else { 0 };
-            (diagram.preferred_height() + slider).min(DETAILED_HEIGHT_MAX)
-        } else if self.is_fitted() {
-            let mut subject = self.subject(which);
-            subject.controller |= !self.stage().is_stacked();
-            let scene = self.drawn_part(in_pair(SceneSnapshot::of(last, &[])));
-            // Without a result, the user is about to press the brokers' buttons, which need rows of the full height.
-            let has_details = self.stage().has_details || self.result().is_none();
-            Stage { has_details, ..self.stage() }.least_height_of(&scene, &subject, self.lang)
-        } else {
-            self.diagram(&self.drawn_part(in_pair(SceneSnapshot::of(last, &[]))), 0).least_height()
+            return (diagram.preferred_height() + slider).min(DETAILED_HEIGHT_MAX);
+        }
+        // Without a result, the user is about to press the brokers' buttons, which need rows of the full height.
+        let has_details = self.stage().has_details || self.result().is_none();
+        let (stage, subject) = (Stage { has_details, ..self.stage() }, self.subject(which));
+        let height = |scene: SceneSnapshot, opened| {
+            self.diagram_with(&subject, &self.part_of(scene, opened), 0, stage).least_height()
+        };
+        let scene = self.runs.last_scene(which);
+        // The moments go from the map to one partition's logs and back, in one frame.
+        match self
+            .moments()
+            .filter(|_| self.opened.is_none() && self.has_placement() && self.needs_map())
+        {
+            Some(moments) => {
+                height(scene.clone(), None).max(height(scene, Some(moments.partition)))
+            }
+            None => height(scene, self.opened_partition()),
         }
     }
 }

@@ -1,8 +1,9 @@
-//! The runs of the settings that the user has just left, so that a slider that returns to them replays nothing.
+//! The runs of the settings that the user has just left or is about to reach, so that a slider that moves there replays nothing.
 
 use std::collections::VecDeque;
 use std::rc::Rc;
 
+use highwater_scenario::Settings;
 use highwater_scenario::budget::WORK_MAX;
 
 use super::{Choices, Derived};
@@ -21,37 +22,57 @@ pub(super) struct Visit {
     pub derived: Derived,
 }
 
-/// The latest visits come last. All have the same scenario and the same run before.
 #[derive(Default)]
-pub(super) struct Visits(VecDeque<Visit>);
+pub(super) struct Visits {
+    /// The latest visits come last. All have the same scenario.
+    kept: VecDeque<Visit>,
+    /// The settings that were prepared beside the present run. Their runs may not start, or may have been dropped.
+    attempts: Vec<Settings>,
+}
 
 impl Visits {
     /// Removes and returns the visit with the runs of these choices.
     pub(super) fn take(&mut self, choices: &Choices) -> Option<Visit> {
         let index =
-            self.0.iter().position(|visit| visit.choices.has_same_scripted_runs(choices))?;
-        self.0.remove(index)
+            self.kept.iter().position(|visit| visit.choices.has_same_scripted_runs(choices))?;
+        self.kept.remove(index)
     }
 
     /// Keeps a visit unless the user has acted in it, and drops the oldest ones beyond the limits.
     pub(super) fn keep(&mut self, visit: Visit) {
         if visit.derived.is_script_only && visit.runs.now().branches().len() == 1 {
             self.take(&visit.choices);
-            self.0.push_back(visit);
+            self.kept.push_back(visit);
         }
-        while self.0.len() > VISITS_MAX || self.work() > TOTAL_WORK_MAX {
-            self.0.pop_front();
+        while self.kept.len() > VISITS_MAX || self.work() > TOTAL_WORK_MAX {
+            self.kept.pop_front();
         }
     }
 
+    /// Whether the runs of these choices are neither kept nor known to be in vain.
+    pub(super) fn lacks(&self, choices: &Choices) -> bool {
+        !self.attempts.contains(&choices.settings)
+            && self.kept.iter().all(|visit| !visit.choices.has_same_scripted_runs(choices))
+    }
+
+    pub(super) fn note_attempt(&mut self, settings: Settings) {
+        self.attempts.push(settings);
+    }
+
+    /// Whether two runs of this work could be kept, as both neighbours of a slider need.
+    pub(super) fn can_keep_two(work: u32) -> bool {
+        work <= TOTAL_WORK_MAX / 2
+    }
+
     pub(super) fn retain_comparable_with(&mut self, choices: &Choices) {
-        self.0.retain(|visit| {
+        self.attempts.clear();
+        self.kept.retain(|visit| {
             Rc::ptr_eq(&visit.choices.scenario, &choices.scenario)
                 && visit.choices.before == choices.before
         });
     }
 
     fn work(&self) -> u32 {
-        self.0.iter().map(|visit| visit.runs.now().work()).sum()
+        self.kept.iter().map(|visit| visit.runs.now().work()).sum()
     }
 }

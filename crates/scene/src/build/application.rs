@@ -4,18 +4,20 @@ use highwater_engine::application::Safeguard;
 use highwater_engine::client::member::GroupConsumer;
 use highwater_engine::group_status::GroupStatus;
 use highwater_engine::processing::{Handover, KeyValues};
-use highwater_engine::{Cluster, Event};
+use highwater_engine::{Cluster, Event, PartitionId};
 use highwater_phrase::application::ApplicationLabel as Label;
+use highwater_phrase::caption;
 use highwater_protocol::RecordId;
+use highwater_protocol::quorum::is_majority;
 use highwater_protocol::sorting::SharedSort;
 
 use super::{Extent, View, group, record_name, tail};
-use crate::application::{AddedGroup, ApplicationPanel, Chip, SceneSnapshot};
+use crate::application::{AddedGroup, ApplicationPanel, Chip, QuorumCount, SceneSnapshot};
 use crate::draw::Style;
 use crate::model::Scene;
 
 /// No picture is wide enough for more chips of one kind.
-const CHIPS_MAX: usize = 32;
+pub(super) const CHIPS_MAX: usize = 32;
 
 impl SceneSnapshot {
     /// [`Scene::tail`], with the applications.
@@ -76,16 +78,40 @@ impl SceneSnapshot {
             panels: panels
                 .chain(publisher_panels(cluster))
                 .chain(retention_panels(cluster))
+                .chain(topic_panels(cluster))
                 .collect(),
             writes: super::writes::of(cluster, &scene),
             last_stable: super::lane::last_stable(cluster, &scene),
             checkpoints: super::lane::checkpoints(cluster),
             committed_ends: super::lane::committed_ends(cluster),
             divergences: super::guide::divergences(cluster),
+            consumers: super::consumers::of(cluster, &spans, &Default::default()),
+            transactions: super::records::transactions(cluster, &scene),
+            quorum: quorum(cluster),
+            metadata_ends: cluster
+                .voters()
+                .iter()
+                .map(|node| (node.voter.id.0, node.voter.log.end().0))
+                .collect(),
+            unwritable: super::clients::unwritable(cluster, &scene),
+            with_losses: super::clients::with_losses(cluster),
+            exchanges: Vec::new(),
+            known_ends: Vec::new(),
+            timeouts: Vec::new(),
+            records: Default::default(),
+            elections: Default::default(),
+            unclean_shutdowns: Default::default(),
+            has_missed_restart: false,
             spans,
             scene,
         }
     }
+}
+
+fn quorum(cluster: &Cluster) -> Option<QuorumCount> {
+    let (running, voters) = cluster.running_voters()?;
+    let majority = (1..=voters.len()).find(|count| is_majority(*count, voters))?;
+    Some(QuorumCount { running, total: voters.len(), majority })
 }
 
 fn member_state(group: GroupStatus<'_>, member: &GroupConsumer) -> Option<Chip> {
@@ -111,7 +137,7 @@ fn member_state(group: GroupStatus<'_>, member: &GroupConsumer) -> Option<Chip> 
     )
 }
 
-fn plain(text: String) -> Chip {
+pub(super) fn plain(text: String) -> Chip {
     (Label::Plain(text), Style::None)
 }
 
@@ -120,6 +146,17 @@ fn group_panels(cluster: &Cluster, group: GroupStatus<'_>) -> Vec<ApplicationPan
     let mut panels = Vec::new();
     let mut add =
         |title, chips| panels.push(ApplicationPanel { owner: group.name().clone(), title, chips });
+    if group.config().poison.0.is_put_aside {
+        let records = group.dead_letters().iter().rev().take(CHIPS_MAX).rev();
+        let chip = |record: &RecordId| {
+            let attempts = group.config().poison.0.retries + 1;
+            (
+                Label::AfterFailures(record_name(cluster, *record).to_string(), attempts),
+                Style::Stalled,
+            )
+        };
+        add(Label::DeadLetters, records.map(chip).collect());
+    }
     match settings.get(Safeguard::Inbox) {
         Some(true) => add(Label::Inbox, inbox(cluster, group)),
         Some(false) => add(Label::Inbox, vec![(Label::Off, Style::None)]),
@@ -269,4 +306,26 @@ fn retention_panels(cluster: &Cluster) -> impl Iterator<Item = ApplicationPanel>
             chips,
         })
     })
+}
+
+/// The settings of each topic, if the topics differ in whether they allow an unclean election.
+fn topic_panels(cluster: &Cluster) -> Vec<ApplicationPanel> {
+    let config = cluster.config();
+    let firsts = cluster.partitions().filter(|id| {
+        !config.is_internal(*id) && config.partition(*id).is_some_and(|(_, number)| number == 0)
+    });
+    let firsts = Vec::from_iter(firsts);
+    if firsts
+        .windows(2)
+        .all(|pair| cluster.elects_uncleanly(pair[0]) == cluster.elects_uncleanly(pair[1]))
+    {
+        return Vec::new();
+    }
+    let panel = |id: PartitionId| {
+        let last = super::clients::sent(cluster).find(|batch| batch.partition == id);
+        let mut chips = vec![plain(format!("unclean={}", cluster.elects_uncleanly(id)))];
+        chips.extend(last.map(|batch| plain(caption::acks(batch.acks).to_owned())));
+        Some(ApplicationPanel::new(Label::Plain(config.partition(id)?.0.name.to_string()), chips))
+    };
+    firsts.into_iter().filter_map(panel).collect()
 }

@@ -5,9 +5,9 @@ use std::rc::Rc;
 
 use highwater_engine::table::SmallMap;
 use highwater_engine::{Cluster, PartitionId};
-use highwater_protocol::{BrokerId, Offset};
+use highwater_protocol::BrokerId;
 
-use crate::model::{Fate, LaneView, Scene};
+use crate::model::{LaneView, Scene};
 
 fn lanes(scene: &Scene) -> impl Iterator<Item = &LaneView> {
     scene.brokers.iter().flat_map(|broker| &broker.lanes).map(AsRef::as_ref)
@@ -24,21 +24,11 @@ pub(super) fn segments(cluster: &Cluster, scene: &Scene) -> SmallMap<(u8, u16), 
 }
 
 pub(super) fn tombstones(cluster: &Cluster, scene: &Scene) -> BTreeSet<Rc<str>> {
+    let is_tombstone = |record| cluster.ledger().key_of(record).is_some_and(|key| key.is_tombstone);
+    let records = lanes(scene).flat_map(|lane| super::records::present(cluster, lane));
     let mut names = BTreeSet::new();
-    for lane in lanes(scene) {
-        let Some(replica) = cluster.replica(BrokerId(lane.broker), PartitionId(lane.partition))
-        else {
-            continue;
-        };
-        for cell in lane.cells.iter().filter(|cell| cell.fate == Fate::Here) {
-            let entry = replica.log.entry(Offset(cell.offset));
-            if entry
-                .and_then(|it| cluster.ledger().key_of(it.record))
-                .is_some_and(|key| key.is_tombstone)
-            {
-                names.insert(Rc::clone(&cell.name));
-            }
-        }
+    for (cell, _) in records.filter(|(_, record)| is_tombstone(*record)) {
+        names.insert(Rc::clone(&cell.name));
     }
     names
 }

@@ -15,7 +15,7 @@ use highwater_protocol::produce::Acks;
 use highwater_protocol::read::Isolation;
 
 use crate::application::{FetchError, ProducerError};
-use crate::model::{BatchState, BatchView, ConsumerView, ProducerView};
+use crate::model::{BatchState, BatchView, ConsumerView, ProducerView, Scene};
 
 /// How many batches and records are shown.
 const BATCHES_MAX: usize = 3;
@@ -103,6 +103,24 @@ pub(super) fn blocking_lso(cluster: &Cluster) -> Option<u32> {
     let leader = cluster.acting_leader(consumer.partition)?;
     let lso = cluster.last_stable(leader.broker, consumer.partition);
     (consumer.position == lso && lso < leader.log.high_watermark()).then_some(lso.0)
+}
+
+/// The partitions that would not acknowledge a write like the producer's last one. A single partition is not tested.
+pub(super) fn unwritable(cluster: &Cluster, scene: &Scene) -> Vec<u16> {
+    if scene.partitions.len() < 2 {
+        return Vec::new();
+    }
+    let acks = sent(cluster).next().map_or(Acks::All, |batch| batch.acks);
+    let ids = scene.partitions.iter().map(|partition| partition.id);
+    ids.filter(|id| !cluster.accepts_writes(PartitionId(*id), acks)).collect()
+}
+
+pub(super) fn with_losses(cluster: &Cluster) -> Vec<u16> {
+    if cluster.partitions().nth(1).is_none() {
+        return Vec::new();
+    }
+    let lost = cluster.lost_records().into_keys();
+    lost.map(|batch| cluster.ledger().batch(batch).partition.0).collect()
 }
 
 pub(crate) fn has_produced(cluster: &Cluster) -> bool {

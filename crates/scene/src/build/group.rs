@@ -14,7 +14,7 @@ pub(super) fn group(cluster: &Cluster, group: GroupStatus<'_>, spans: &[Span]) -
     }
 }
 
-fn lane(
+pub(super) fn lane(
     cluster: &Cluster,
     group: GroupStatus<'_>,
     id: PartitionId,

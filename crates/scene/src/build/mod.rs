@@ -3,6 +3,7 @@
 mod application;
 mod cleanup;
 mod clients;
+mod consumers;
 mod copies;
 mod focus;
 mod group;
@@ -10,6 +11,8 @@ mod guide;
 mod lane;
 mod lost_log;
 mod messages;
+mod past;
+mod records;
 mod tail;
 mod writes;
 

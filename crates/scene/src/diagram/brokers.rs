@@ -2,23 +2,25 @@
 
 use highwater_engine::Node;
 use highwater_phrase::picture::{self, Term};
-use highwater_phrase::{Label, capacity, hosts};
+use highwater_phrase::{Label, capacity, hosts, marks};
 use highwater_protocol::BrokerId;
 
-use super::canvas::{CROWN, Canvas, class, crown, menu_dots, rect, when};
-use super::columns::has_header;
+use super::canvas::{CROWN, Canvas, class, cross, crown, menu_dots, rect, when};
+use super::columns::{Column, has_header};
 use super::target::TargetKind;
 use super::text::{LINE, Line, prefixes};
 use super::{
-    Diagram, checkpoints, details, membership, offsets, progress, records, remarks, watermark,
+    Diagram, checkpoints, details, map, membership, offsets, progress, records, remarks, watermark,
 };
 use crate::describe;
 use crate::draw::{Shape, Style, key};
 use crate::layout::Box4;
-use crate::model::{BrokerView, LaneView, ProcessView, RoleView};
+use crate::model::{BrokerView, LaneView, PartitionView, ProcessView, RoleView};
 
 /// The key of the backgrounds, beside those of the replicas, which are their partitions.
 const BACKGROUND: u32 = u32::MAX;
+/// The width of the sign of a stopped broker, with the space after it.
+const SIGN: i32 = 17;
 
 pub(super) fn draw(canvas: &mut Canvas<'_>) {
     let (diagram, frame, columns) = (canvas.diagram, canvas.frame, canvas.columns);
@@ -39,9 +41,10 @@ pub(super) fn draw(canvas: &mut Canvas<'_>) {
             diagram.scene.partitions.iter().zip(&columns.partitions).map(|(partition, column)| {
                 (partition, column, broker.lanes.iter().find(|lane| lane.partition == partition.id))
             });
-        let backgrounds = replicas.clone().filter_map(|(partition, column, lane)| {
-            Some(membership::background(canvas, partition, lane?, column))
-        });
+        let backgrounds =
+            replicas.clone().filter(|_| !diagram.is_map).filter_map(|(partition, column, lane)| {
+                Some(membership::background(canvas, partition, lane?, column))
+            });
         shapes.push(Shape::group(BACKGROUND, class([]), (0, 0), backgrounds.flatten().collect()));
         if diagram.is_interactive {
             if columns.power.w > 0 {
@@ -50,7 +53,9 @@ pub(super) fn draw(canvas: &mut Canvas<'_>) {
             shapes.push(menu_dots(columns.menu.centre()));
             let label = || diagram.locale.menu_button(broker.id);
             let left = columns.power.right();
-            let card = Box4 { x: left, w: frame.card.right() - left, ..frame.card };
+            // The rest of a card in the map opens its partitions.
+            let right = if diagram.is_map { columns.label.right() } else { frame.card.right() };
+            let card = Box4 { x: left, w: right - left, ..frame.card };
             let menu = if columns.is_menu { card } else { columns.menu };
             canvas.target(TargetKind::Menu(broker.id), menu.down(top), label);
         }
@@ -61,7 +66,11 @@ pub(super) fn draw(canvas: &mut Canvas<'_>) {
         shapes.extend(label(diagram, broker, &status, columns.label));
         for (partition, column, lane) in replicas {
             let mut replica = Vec::new();
-            if let Some(lane) = lane {
+            if diagram.is_map {
+                replica.extend(
+                    lane.into_iter().flat_map(|lane| map::cell(diagram, partition, lane, column)),
+                );
+            } else if let Some(lane) = lane {
                 let own_crown =
                     crown_style(diagram, lane).filter(|_| diagram.has_several_partitions());
                 replica.extend(
@@ -84,9 +93,7 @@ pub(super) fn draw(canvas: &mut Canvas<'_>) {
                 replica.extend(bar);
                 replica.extend(checkpoints::draw(canvas, lane, column));
             } else if !diagram.subject.omitted.leader {
-                let text = [Term::NoReplica.text(diagram.locale.lang)];
-                let line = Line::first(&text, Style::Note, column.log.w);
-                replica.extend(line.map(|line| line.at(column.log.x, column.area.centre().1)));
+                replica.extend(without_log(diagram, partition, broker.id, column));
             }
             let is_offline = lane.is_some_and(|lane| lane.role == RoleView::Offline);
             let style = class([when(is_down || is_offline, Style::Off)]);
@@ -96,6 +103,23 @@ pub(super) fn draw(canvas: &mut Canvas<'_>) {
         let card = Shape::group(0, class([Style::Row]), (0, top), shapes);
         canvas.part(key::BROKER + u32::from(broker.id), vec![card]);
     }
+}
+
+/// What stands in the place of a log that a broker does not have.
+fn without_log(
+    diagram: &Diagram<'_>,
+    partition: &PartitionView,
+    broker: u8,
+    column: &Column,
+) -> Option<Shape> {
+    let lang = diagram.locale.lang;
+    let line = if partition.elr.contains(&broker) && !diagram.subject.omitted.elr {
+        let wordings = [marks::eligible_without_log(lang), "ELR".to_owned()];
+        Line::first(&wordings, Style::Strong, column.log.w)?.tone(Style::Eligible)
+    } else {
+        Line::first(&[Term::NoReplica.text(lang)], Style::Note, column.log.w)?
+    };
+    Some(line.at(column.log.x, column.log.centre().1))
 }
 
 /// The style of a replica's crown. It is hollow while broker and controller disagree on who leads,
@@ -142,6 +166,9 @@ fn status(diagram: &Diagram<'_>, broker: &BrokerView) -> Vec<String> {
         }
         _ => notes.insert(0, role),
     }
+    if diagram.has_unclean_shutdown(broker.id) {
+        notes.insert(0, marks::unclean_shutdown(lang));
+    }
     if let Some(sizes) = diagram.sizes(broker.id).filter(|_| broker.process == ProcessView::Running)
     {
         match sizes.percent_full {
@@ -187,6 +214,16 @@ fn label(diagram: &Diagram<'_>, broker: &BrokerView, status: &[String], area: Bo
         shapes.push(crown(x, y, style));
         x += CROWN;
     }
+    // Beside a status on the same line, the sign would take the place of the word.
+    let has_sign = broker.process.is_down()
+        && x + SIGN <= area.right() + 2
+        && (has_two_lines
+            || Line::first(status, Style::Note, area.right() - x - SIGN).is_some()
+            || Line::first(status, Style::Note, area.right() - x).is_none());
+    if has_sign {
+        shapes.extend(cross((x + 7, y), 7, diagram.outage_tone()));
+        x += SIGN;
+    }
     let (line, x, y) = if has_two_lines {
         (Line::fit(status, Style::Note, area.w), area.x, y + 2 * half)
     } else {
@@ -194,6 +231,7 @@ fn label(diagram: &Diagram<'_>, broker: &BrokerView, status: &[String], area: Bo
     };
     let tone = match diagram.write_limit(broker.id) {
         Some(_) => Style::Stalled,
+        None if diagram.has_unclean_shutdown(broker.id) => Style::Stalled,
         None => when(broker.process.is_down(), diagram.outage_tone()),
     };
     shapes.extend(line.map(|line| line.tone(tone).at(x, y)));

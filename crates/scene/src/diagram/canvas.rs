@@ -18,6 +18,7 @@ pub(super) struct Canvas<'a> {
     pub(super) frame: &'a Frame,
     pub(super) columns: &'a Columns,
     pub(super) omits_details: bool,
+    pub(super) replicas_button: Option<Box4>,
     parts: Vec<Rc<Part>>,
     targets: Vec<Target>,
     terms: Vec<(PictureTerm, Box4)>,
@@ -30,6 +31,7 @@ impl<'a> Canvas<'a> {
             frame,
             columns,
             omits_details: false,
+            replicas_button: None,
             parts: Vec::new(),
             targets: Vec::new(),
             terms: Vec::new(),
@@ -47,10 +49,32 @@ impl<'a> Canvas<'a> {
 
     /// Adds a target to an interactive diagram, enlarged around its centre if it is too small.
     pub(super) fn target(&mut self, kind: TargetKind, area: Box4, label: impl FnOnce() -> String) {
+        let least = self.diagram.target_size();
+        self.exact_target(
+            kind,
+            Box4::around(area.centre(), area.w.max(least), area.h.max(least)),
+            label,
+        );
+    }
+
+    /// Adds a target that has neighbours on both sides, and so can't be enlarged.
+    pub(super) fn exact_target(
+        &mut self,
+        kind: TargetKind,
+        area: Box4,
+        label: impl FnOnce() -> String,
+    ) {
         if self.diagram.is_interactive {
-            let least = self.diagram.target_size();
-            let area = Box4::around(area.centre(), area.w.max(least), area.h.max(least));
             self.targets.push(Target { kind, area, label: label() });
+        }
+    }
+
+    /// Makes an area the button that opens or closes the replicas, unless there is one already.
+    pub(super) fn replicas_button(&mut self, area: Box4) {
+        if self.replicas_button.is_none() {
+            self.replicas_button = Some(area);
+            let diagram = self.diagram;
+            self.target(TargetKind::Replicas, area, || diagram.replicas_label());
         }
     }
 
@@ -138,6 +162,11 @@ pub(super) fn cross((cx, cy): (i32, i32), r: i32, tone: Style) -> [Shape; 2] {
 /// The sign of a menu, centred on a point.
 pub(super) fn chevron((x, y): (i32, i32)) -> Shape {
     Shape::path(class([Style::Chevron]), trace("M# #l4 4l4 -4", &[x - 4, y - 2]))
+}
+
+/// The sign of a row that can be closed, centred on a point.
+pub(super) fn chevron_up((x, y): (i32, i32)) -> Shape {
+    Shape::path(class([Style::Chevron]), trace("M# #l4 -4l4 4", &[x - 4, y + 2]))
 }
 
 /// The sign of a row's menu, centred on a point.

@@ -9,7 +9,7 @@ use super::frame::Frame;
 use super::target::{TARGET, TOUCH_TARGET};
 use super::text::{LINE, text_width};
 use super::window::Window;
-use super::{Added, Diagram};
+use super::{Added, Diagram, map};
 use crate::draw::Style;
 use crate::layout::Box4;
 use crate::model::PartitionView;
@@ -110,19 +110,26 @@ fn hw_width(diagram: &Diagram<'_>, name: Box4) -> i32 {
 impl Columns {
     pub(super) fn new(diagram: &Diagram<'_>, frame: &Frame) -> Columns {
         let added = Some(diagram.added())
-            .filter(|added| height_with(*added) <= frame.card.h)
+            .filter(|added| height_with(*added) <= frame.card.h - frame.card_line)
             .unwrap_or_default();
         // The files take the bottom of the card, and the offsets the line below the log.
         let offsets = i32::from(added.has_offsets()) * LINE;
-        let card = Box4 { h: frame.card.h - (added.lines() * LINE - offsets), ..frame.card };
+        let card = Box4 {
+            h: frame.card.h - frame.card_line - (added.lines() * LINE - offsets),
+            ..frame.card
+        };
         let several = diagram.has_several_partitions();
         let count = frame.partitions.max(1) as i32;
         let header = if diagram.is_interactive { diagram.target_size() + 2 } else { LINE + 4 };
         let is_stacked = if diagram.is_detailed {
             has_header(diagram, card.w)
+        } else if diagram.is_map {
+            false
         } else {
+            // Lanes and notes have their names left of the log's columns.
             diagram.is_touch
                 || !diagram.is_compact
+                    && !has_names_beside(diagram)
                     && diagram.aligned.is_none()
                     && card.w < 380
                     && card.h >= header + if several { 40 } else { 26 + offsets }
@@ -161,7 +168,9 @@ impl Columns {
                 && body.h >= if diagram.is_interactive { 54 } else { 42 };
         let mut partitions = Vec::new();
         for (partition, index) in diagram.scene.partitions.iter().zip(0..count) {
-            let area = Box4 { x: body.x + body.w / count * index, w: body.w / count - 2, ..body };
+            let pitch =
+                if diagram.is_map { (body.w / count).min(map::COLUMN_MAX) } else { body.w / count };
+            let area = Box4 { x: body.x + pitch * index, w: pitch - 2, ..body };
             if diagram.is_detailed {
                 let beside = (!is_stacked).then_some(label);
                 partitions.push(Column::detailed(diagram, partition, area, beside));
@@ -170,7 +179,7 @@ impl Columns {
             let free = area.h - if is_below { LINE } else { 0 };
             let h =
                 (free - if free < 26 { 4 } else { 8 }).min(if diagram.is_slim() { 34 } else { 44 });
-            let indent = if several { CROWN + 2 } else { 2 };
+            let indent = if several && !diagram.is_collapsed() { CROWN + 2 } else { 2 };
             let y = area.y + (free - h) / 2;
             let mut log = Box4 { x: area.x + indent, y, w: area.w - indent - 2, h };
             let hw_label = if is_below {
@@ -191,7 +200,11 @@ impl Columns {
                 first_epoch: partition.first_epoch,
                 area,
                 log,
-                window: Window::new(diagram, partition, log),
+                window: if diagram.is_map {
+                    Window::empty(log)
+                } else {
+                    Window::new(diagram, partition, log)
+                },
                 hw_label,
                 role: Box4::default(),
                 membership: Box4::default(),
@@ -206,6 +219,14 @@ impl Columns {
     pub(super) fn partition(&self, id: u16) -> Option<&Column> {
         self.partitions.iter().find(|column| column.partition == id)
     }
+}
+
+fn has_names_beside(diagram: &Diagram<'_>) -> bool {
+    let subject = &diagram.subject;
+    diagram.is_collapsed()
+        || subject.consumer
+        || !subject.focus.notes.is_empty()
+        || diagram.groups().next().is_some()
 }
 
 /// The log's part of a card in one of two runs. It depends on the width alone, as the runs can have rows of different heights.
@@ -226,6 +247,14 @@ fn label_width(diagram: &Diagram<'_>, room: Box4, count: i32) -> i32 {
     let name = text_width(&diagram.locale.broker(last), Style::Strong);
     match room.w {
         _ if diagram.is_detailed => 132,
+        w if diagram.is_map => {
+            (w - count * (TARGET + 2)).clamp(name + 18, 124).min(w - count * map::COLUMN_MIN)
+        }
+        // A consumer's name is longer than a broker's, and its status says more.
+        w if diagram.groups().next().is_some() && count > 1 => (w - count * 76).clamp(84, 140),
+        w if diagram.groups().next().is_some() && !diagram.is_compact && w < 440 => {
+            (w / 3).clamp(84, 122)
+        }
         w if w - name < (count * 52).max(130) => 32,
         ..380 if count > 1 => name + 2,
         _ if count > 1 => name + 20,

@@ -18,6 +18,9 @@ pub struct Drawing {
     /// Whether a detail of [`super::Subject::added`] had no room.
     #[doc(hidden)]
     pub omits_details: bool,
+    /// The area that opens or closes the replicas of a collapsed row.
+    #[doc(hidden)]
+    pub replicas_button: Option<Box4>,
     pub(super) frame: Frame,
     pub(super) columns: Columns,
     pub(super) colours_epochs: bool,

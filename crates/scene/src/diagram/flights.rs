@@ -56,6 +56,11 @@ impl Drawing {
         offset: Option<u32>,
     ) -> Option<Route> {
         let column = self.columns.partition(partition)?;
+        // One row has no way from a leader to its follower.
+        let is_replication = from != to && matches!((from, to), (Node::Broker(_), Node::Broker(_)));
+        if is_replication && self.frame.collapsed.is_some() {
+            return None;
+        }
         let area = |node| {
             let area = self.node(node)?;
             let (Node::Broker(_), Some(offset)) = (node, offset) else { return Some(area) };

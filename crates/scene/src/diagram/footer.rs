@@ -1,12 +1,12 @@
 //! The last line of a diagram.
 
 use highwater_phrase::picture::{self, Term};
-use highwater_phrase::{Label, hosts, result};
+use highwater_phrase::{Label, hosts, marks, result};
 
-use super::canvas::Canvas;
-use super::details;
+use super::canvas::{Canvas, class};
 use super::records::{replaced, segment_sign, tile, tombstone_sign};
 use super::text::Line;
+use super::{details, map};
 use crate::draw::{Shape, Style, key};
 use crate::layout::Box4;
 
@@ -28,7 +28,12 @@ fn footer(canvas: &Canvas<'_>) -> Vec<Shape> {
     let Some(area) = frame.footer else { return Vec::new() };
     let (mut x, y) = (area.x + 4, area.centre().1);
     let partitions = diagram.scene.partitions.len() - frame.partitions;
-    if let Some(text) = picture::hidden(lang, frame.hidden_brokers as u32, partitions as u32) {
+    let members =
+        (frame.hidden_members > 0).then(|| marks::hidden_consumers(lang, frame.hidden_members));
+    let hidden = picture::hidden(lang, frame.hidden_brokers as u32, partitions as u32)
+        .into_iter()
+        .chain(members);
+    if let Some(text) = hidden.reduce(|left, right| format!("{left} · {right}")) {
         return Vec::from_iter(Line::fit(&[text], Style::Note, area.w).map(|line| line.at(x, y)));
     }
     if diagram.subject.is_unreleased {
@@ -37,10 +42,17 @@ fn footer(canvas: &Canvas<'_>) -> Vec<Shape> {
             Line::fit(&[format!("unclean.recovery.strategy: {note}"), note], Style::Strong, area.w);
         return Vec::from_iter(line.map(|line| line.at(x, y)));
     }
+    if diagram.is_map {
+        let (wordings, tone) = map::summary(diagram);
+        return Vec::from_iter(
+            Line::first(&wordings, Style::Strong, area.w).map(|line| line.tone(tone).at(x, y)),
+        );
+    }
     let lanes = || diagram.scene.brokers.iter().flat_map(|broker| &broker.lanes);
     let has = |state| {
         let mut cells = lanes().flat_map(|lane| &lane.cells);
-        diagram.is_interactive || cells.any(|cell| super::records::state(diagram, cell) == state)
+        diagram.is_interactive && !diagram.is_collapsed()
+            || cells.any(|cell| super::records::state(diagram, cell) == state)
     };
     let has_unflushed = diagram.shows_flush()
         && (diagram.is_interactive || lanes().any(|lane| lane.disk < lane.leo));
@@ -93,17 +105,18 @@ fn footer(canvas: &Canvas<'_>) -> Vec<Shape> {
         shapes.push(line.at(x + 16, y));
         x += width + 26;
     }
-    // Beside several partitions, the group's offsets may have no room for their names.
-    if diagram.scene.group.is_some() && diagram.has_several_partitions() {
-        for (label, state) in [(Label::CommittedAt, Style::None), (Label::ReadingAt, Style::Off)] {
-            let Some(line) = Line::first(&[label.text(lang)], Style::Note, area.right() - x - 12)
-            else {
-                break;
-            };
-            let width = line.width();
-            shapes.extend([super::group::pointer(x + 4, y, state), line.at(x + 12, y)]);
-            x += width + 22;
-        }
+    let work = diagram.work_marks();
+    let sample = Box4 { x: 0, y: -8, w: 22, h: 16 };
+    for (key, (sign, text)) in (0..).zip(super::lanes::legend(&work, sample, lang)) {
+        let Some(line) = Line::first(&[text], Style::Note, area.right() - x - sample.w - 4) else {
+            break;
+        };
+        let width = line.width();
+        shapes.extend([
+            Shape::group(key, class([]), (x, y + 1), sign),
+            line.at(x + sample.w + 4, y + 1),
+        ]);
+        x += sample.w + width + 14;
     }
     for (_, state, text) in entries.into_iter().filter(|(is_used, ..)| *is_used) {
         let Some(line) = Line::first(&[text], Style::Note, area.right() - x - 20) else { break };

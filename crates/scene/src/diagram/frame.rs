@@ -1,15 +1,18 @@
 //! Where the nodes of a diagram go. What is inside a broker's card is in [`super::columns`].
 
+mod heights;
 mod rows;
 
 use highwater_engine::Node;
 
 use super::links::{Side, Tracks};
 use super::panels::PANEL;
-use super::peers::Peers;
 use super::target::TARGET;
 use super::text::LINE;
-use super::{Diagram, PictureSize, columns, producer, racks, watermark};
+use super::timeouts::TIMEOUT_ROW;
+use super::{
+    Diagram, PictureSize, columns, controllers, exchanges, lanes, map, producer, racks, watermark,
+};
 use crate::layout::Box4;
 
 /// The space between a region's outline and its cards.
@@ -35,7 +38,7 @@ const REQUESTS_WIDTH_NARROW: i32 = 84;
 
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub(super) struct Frame {
-    /// Whether consumers and controllers are above and below the brokers rather than beside them.
+    /// Whether the controllers are above the brokers rather than beside them.
     pub(super) is_narrow: bool,
     pub(super) nodes: Vec<(Node, Box4)>,
     /// The size and the horizontal position that all cards share.
@@ -50,8 +53,18 @@ pub(super) struct Frame {
     pub(super) watermark: Option<Box4>,
     /// The racks, in the order of [`racks::regions`].
     pub(super) racks: Vec<Box4>,
-    /// The cards with the consumer groups' progress.
-    pub(super) groups: Vec<Box4>,
+    /// The row that stands for all brokers.
+    pub(super) collapsed: Option<Box4>,
+    pub(super) lanes: Vec<(lanes::Row, Box4)>,
+    /// The line of each client that can have a request drawn. A broker's or a member's is the bottom of its card.
+    pub(super) exchange_lines: Vec<(Node, Box4)>,
+    /// The rows of the focus's notes, as far as they have room.
+    pub(super) notes: Vec<Box4>,
+    pub(super) timeout: Option<Box4>,
+    /// The line above the controllers of a quorum.
+    pub(super) quorum_heading: Option<Box4>,
+    /// Whether a row that the focus asks for had no room.
+    pub(super) omits_rows: bool,
     pub(super) panels: Vec<Box4>,
     pub(super) copies: Vec<Box4>,
     /// The middle of the line of offsets.
@@ -60,8 +73,13 @@ pub(super) struct Frame {
     /// How many partitions have a column.
     pub(super) partitions: usize,
     pub(super) hidden_brokers: usize,
+    pub(super) hidden_members: usize,
     pub(super) tracks: Tracks,
-    /// Where the requests of a detailed diagram move. Those of the consumer and controllers are on the left, unless
+    /// The width on either side of the cards in which the arrows of requests run. The tracks are beyond it.
+    pub(super) arrows: i32,
+    /// The height that each card has for its request's line.
+    pub(super) card_line: i32,
+    /// Where the requests of a detailed diagram move. Those of the controllers are on the left, unless
     /// the picture is narrow. All others are on the right.
     pub(super) requests_left: Box4,
     pub(super) requests_right: Box4,
@@ -72,35 +90,70 @@ pub(super) fn preferred_height(diagram: &Diagram<'_>) -> i32 {
     tall.size.height = 10_000;
     let frame = Frame::new(&tall);
     let strips = tall.size.height - frame.centre.h;
-    let panels = diagram.panels().len() as i32 * PANEL;
     let row = if diagram.is_detailed { least_row(diagram, frame.card.w) } else { ROW_PREFERRED };
     let footer = if diagram.is_detailed && !needs_footer(diagram) { 0 } else { FOOTER };
-    let lanes = producer::heights(diagram, frame.card.w).1 + watermark::label_height(diagram);
-    strips + panels + lanes + headings_height(diagram) + LINE + footer + row_count(diagram) * row
+    let lane = lanes::least_height(diagram, frame.card.w).max(lanes::TWO_LINES);
+    strips
+        + other_rows_height(diagram, frame.card.w, lane)
+        + headings_height(diagram)
+        + LINE
+        + footer
+        + row_count(diagram) * row
 }
 
 pub(super) fn least_height(diagram: &Diagram<'_>) -> i32 {
-    /// The height of a card with its status, and of a client or controller, each with the gap below it.
+    /// The height of a card with its status, and of a controller, each with the gap below it.
     const ROW: i32 = 48;
-    const NODE: i32 = 56;
+    const NODE: i32 = 44;
     let mut tall = diagram.clone();
     tall.size.height = 10_000;
-    let (frame, peers) = (Frame::new(&tall), Peers::of(diagram));
-    let row = least_row(diagram, frame.card.w);
-    let footer = if needs_footer(diagram) || frame.partitions < diagram.scene.partitions.len() {
-        FOOTER
+    let frame = Frame::new(&tall);
+    let row = least_row(diagram, frame.card.w).max(columns::height_with(diagram.added()) + 2);
+    let is_partial = frame.partitions < diagram.scene.partitions.len();
+    let footer = if needs_footer(diagram) || is_partial { FOOTER } else { 0 };
+    let lane = lanes::least_height(diagram, frame.card.w);
+    let (row, lane, extra) = if diagram.is_compact {
+        (row, lane, footer)
     } else {
-        0
+        (row.max(ROW), lane.max(lanes::TWO_LINES), LINE.max(footer))
     };
-    let (row, extra) = if diagram.is_compact { (row, footer) } else { (row.max(ROW), LINE) };
     let cards = tall.size.height - frame.centre.h
         + headings_height(&tall)
-        + producer::heights(diagram, frame.card.w).1
-        + watermark::label_height(diagram)
+        + other_rows_height(diagram, frame.card.w, lane)
         + extra
         + row_count(diagram) * row;
-    let column = peers.controllers.len().max(peers.consumers.len()) as i32;
-    if frame.is_narrow { cards } else { cards.max(column * NODE) }
+    let column = controllers::nodes(diagram).len() as i32 * NODE + LINE;
+    if frame.is_narrow { cards } else { cards.max(column) }
+}
+
+/// The height of all rows but the cards and their headings, with consumers' lanes of a given height.
+fn other_rows_height(diagram: &Diagram<'_>, card_width: i32, lane: i32) -> i32 {
+    let focus = &diagram.subject.focus;
+    let lanes = lanes::rows(diagram, usize::MAX).into_iter();
+    let lanes = lanes
+        .map(|row| if matches!(row, lanes::Row::Offsets(_)) { lanes::OFFSETS_ROW } else { lane });
+    let lines: i32 = exchange_line_counts(diagram).iter().sum();
+    producer::heights(diagram, card_width).1
+        + watermark::label_height(diagram)
+        + lanes.sum::<i32>()
+        + (focus.notes.len() as i32 + lines) * LINE
+        + if focus.timeouts.is_empty() { 0 } else { TIMEOUT_ROW }
+        + diagram.panels().len() as i32 * PANEL
+}
+
+/// How many lines the requests of the brokers, of the producer and of the members need. A detailed diagram has
+/// every request in flight instead.
+fn exchange_line_counts(diagram: &Diagram<'_>) -> [i32; 3] {
+    let (subject, requests) = (&diagram.subject, diagram.subject.focus.requests);
+    if diagram.is_detailed || diagram.has_several_partitions() {
+        return [0; 3];
+    }
+    let brokers = if diagram.is_collapsed() { 0 } else { diagram.scene.brokers.len() };
+    [
+        if requests.of_followers() { brokers as i32 } else { 0 },
+        i32::from(requests.retry && subject.producer),
+        if requests.commit { subject.members.len() as i32 } else { 0 },
+    ]
 }
 
 /// Whether the last line can't be left out.
@@ -109,7 +162,10 @@ fn needs_footer(diagram: &Diagram<'_>) -> bool {
     // With one partition, a compact diagram has this key in its heading.
     let has_flush_key =
         diagram.is_compact && diagram.shows_flush() && diagram.has_several_partitions();
-    diagram.subject.is_unreleased || has_flush_key || (diagram.is_detailed && has_guide)
+    diagram.subject.is_unreleased
+        || has_flush_key && !diagram.is_map
+        || diagram.is_map
+        || (diagram.is_detailed && has_guide)
 }
 
 /// The size of a detailed diagram: the given one, enlarged until every replica has room.
@@ -126,6 +182,8 @@ pub(super) fn required_size(diagram: &Diagram<'_>) -> PictureSize {
 fn least_row(diagram: &Diagram<'_>, card_width: i32) -> i32 {
     if diagram.is_detailed {
         columns::detailed_height(diagram, card_width) + DETAILED_GAP
+    } else if diagram.is_touch && diagram.is_map {
+        diagram.target_size() + TOUCH_GAP
     } else if diagram.is_touch {
         columns::touch_height(diagram) + TOUCH_GAP
     } else if diagram.is_interactive {
@@ -136,9 +194,8 @@ fn least_row(diagram: &Diagram<'_>, card_width: i32) -> i32 {
 }
 
 fn row_count(diagram: &Diagram<'_>) -> i32 {
-    diagram.scene.brokers.len().max(1) as i32
-        + diagram.groups().count() as i32
-        + diagram.copies().len() as i32
+    let brokers = if diagram.is_collapsed() { 1 } else { diagram.scene.brokers.len().max(1) };
+    (brokers + diagram.copies().len()) as i32
 }
 
 fn headings_height(diagram: &Diagram<'_>) -> i32 {
@@ -148,7 +205,13 @@ fn headings_height(diagram: &Diagram<'_>) -> i32 {
 
 /// The height of the partitions' names and ISR sizes.
 fn names_height(diagram: &Diagram<'_>) -> i32 {
-    if diagram.has_several_partitions() {
+    if diagram.is_map {
+        map::ROW
+    } else if diagram.is_collapsed() && !diagram.has_several_partitions() {
+        0
+    } else if diagram.is_collapsed() && !diagram.is_interactive {
+        LINE
+    } else if diagram.has_several_partitions() {
         (2 * LINE + 2).max(diagram.target_size())
     } else if diagram.is_interactive && !diagram.is_compact {
         // The target of an epoch cache begins above its card.
@@ -160,9 +223,9 @@ fn names_height(diagram: &Diagram<'_>) -> i32 {
 
 impl Frame {
     pub(super) fn new(diagram: &Diagram<'_>) -> Frame {
-        let peers = Peers::of(diagram);
-        let sides = peers.side_widths(diagram);
-        let is_narrow = sides.is_none();
+        let nodes = controllers::nodes(diagram);
+        let side = controllers::side_width(diagram, &nodes);
+        let is_narrow = side.is_none();
         let (margin, top) = match is_narrow || diagram.is_interactive {
             _ if diagram.is_slim() => (0, 1),
             true => (4, 3),
@@ -171,34 +234,37 @@ impl Frame {
         let size = diagram.size;
         let all = Box4 { x: margin, y: top, w: size.width - 2 * margin, h: size.height - 2 * top };
         let tracks = Tracks::new(diagram, is_narrow);
-        let (left, right) = sides.unwrap_or_default();
-        let gutter =
-            |column: i32, side| column + tracks.width(side) + if column > 0 { 6 } else { 0 };
-        let (mut before, mut after) = (gutter(left, Side::Left), gutter(right, Side::Right));
-        if diagram.is_detailed && !is_narrow {
-            before = before.max(left + REQUESTS_WIDTH);
-            after = after.max(right + REQUESTS_WIDTH);
+        let left = side.unwrap_or(0);
+        let has_arrows = exchange_line_counts(diagram) != [0; 3];
+        let arrows = if has_arrows { exchanges::GUTTER } else { 0 };
+        let mut before = left + arrows + tracks.width(Side::Left) + if left > 0 { 6 } else { 0 };
+        let mut after = arrows + tracks.width(Side::Right);
+        if diagram.is_detailed && is_narrow {
+            after = after.max(REQUESTS_WIDTH_NARROW);
+        } else if diagram.is_detailed {
+            (before, after) = (before.max(left + REQUESTS_WIDTH), after.max(REQUESTS_WIDTH));
         }
         let centre = Box4 { x: all.x + before, w: all.w - before - after, ..all };
-        let mut frame = Frame { is_narrow, centre, tracks, ..Frame::default() };
+        let mut frame = Frame { is_narrow, centre, tracks, arrows, ..Frame::default() };
         if is_narrow {
-            frame.place_strips(diagram, &peers);
-            if diagram.is_detailed {
-                frame.centre.w -= (REQUESTS_WIDTH_NARROW - after).max(0);
-            }
+            frame.place_strip(diagram, &nodes);
         } else {
-            let (on_left, on_right) = peers.split_consumers(diagram);
-            let nodes = [&peers.controllers[..], on_left].concat();
-            let height = if diagram.is_detailed { 76 } else { 64 };
-            frame.place_column(&nodes, Box4 { w: left, ..all }, height);
-            let height = if diagram.is_interactive { 88 } else { 64 };
-            frame.place_column(on_right, Box4 { x: all.right() - right, w: right, ..all }, height);
+            frame.place_column(diagram, &nodes, Box4 { w: left, ..all });
             frame.requests_left = Box4 { x: all.x + left, w: before - left, ..all };
         }
         let x = frame.centre.right();
-        frame.requests_right = Box4 { x, w: all.right() - right - x, ..all };
+        frame.requests_right = Box4 { x, w: all.right() - x, ..all };
         frame.place_cards(diagram);
         frame
+    }
+
+    pub(super) fn exchange_line(&self, client: Node) -> Option<Box4> {
+        self.exchange_lines.iter().find(|(node, _)| *node == client).map(|(_, line)| *line)
+    }
+
+    /// The row of a group's committed offsets.
+    pub(super) fn offsets_row(&self, group: usize) -> Option<Box4> {
+        self.lanes.iter().find(|(row, _)| *row == lanes::Row::Offsets(group)).map(|(_, area)| *area)
     }
 
     /// Where a node is. The controller of a quorum is the area of all its voters.
@@ -218,42 +284,40 @@ impl Frame {
         }
     }
 
-    fn place_column(&mut self, nodes: &[Node], area: Box4, height: i32) {
-        let lines = (area.h / TARGET).max(1) as usize;
-        let h = area.h.min(nodes.len() as i32 * height);
+    /// Puts the controllers beside the brokers.
+    fn place_column(&mut self, diagram: &Diagram<'_>, nodes: &[Node], area: Box4) {
+        let heading = if diagram.scene.controllers.is_empty() { 0 } else { LINE + 2 };
+        let lines = ((area.h - heading) / TARGET).max(1) as usize;
+        let each = if diagram.is_detailed { 76 } else { 64 };
+        let all =
+            Box4::around(area.centre(), area.w, area.h.min(nodes.len() as i32 * each + heading));
+        self.quorum_heading = (heading > 0).then_some(Box4 { h: LINE, ..all });
         let per_line = nodes.len().div_ceil(lines).max(1);
-        self.place_grid(nodes, Box4::around(area.centre(), area.w, h), per_line);
+        self.place_grid(nodes, Box4 { y: all.y + heading, h: all.h - heading, ..all }, per_line);
     }
 
-    /// Puts the controllers above the brokers, and consumers below.
-    fn place_strips(&mut self, diagram: &Diagram<'_>, peers: &Peers) {
-        let strips = [(&peers.controllers, true), (&peers.consumers, false)].into_iter();
-        for (nodes, is_above) in strips.filter(|(nodes, _)| !nodes.is_empty()) {
-            let has_buttons = diagram.is_interactive
-                && matches!(nodes.last(), Some(Node::Voter(_) | Node::Member(_)));
-            let has_menus = has_buttons && !is_above;
-            let width =
-                if has_menus { 160 } else { NODE_WIDTH + if has_buttons { TARGET } else { 0 } };
-            let fitting = (self.centre.w / width).max(1) as usize;
-            let lines = nodes.len().div_ceil(fitting).min(if diagram.is_touch { 5 } else { 3 });
-            let per_line = nodes.len().div_ceil(lines);
-            let line = match lines {
-                _ if has_menus => 3 * LINE + 2,
-                _ if diagram.is_touch => diagram.target_size(),
-                // The consumer's strip keeps its height when the controller joins it.
-                1 if !is_above && diagram.is_compact && self.centre.w < 440 => 2 * LINE + 4,
-                1 if self.centre.w / (per_line as i32) < 220 => 2 * LINE + 4,
-                1 => TARGET,
-                _ if diagram.is_interactive => TARGET,
-                _ => LINE + 2,
-            };
-            let h = lines as i32 * (line + NODE_GAP) - NODE_GAP;
-            let y = if is_above { self.centre.y } else { self.centre.bottom() - h };
-            self.place_grid(nodes, Box4 { y, h, ..self.centre }, per_line);
-            self.centre.h -= h + NODE_GAP;
-            if is_above {
-                self.centre.y += h + NODE_GAP;
-            }
+    /// Puts the controllers above the brokers.
+    fn place_strip(&mut self, diagram: &Diagram<'_>, nodes: &[Node]) {
+        if nodes.is_empty() {
+            return;
         }
+        let is_quorum = !diagram.scene.controllers.is_empty();
+        let heading = if is_quorum { LINE + 2 } else { 0 };
+        let width = NODE_WIDTH + if is_quorum && diagram.is_interactive { TARGET } else { 0 };
+        let fitting = (self.centre.w / width).max(1) as usize;
+        let lines = nodes.len().div_ceil(fitting).min(if diagram.is_touch { 5 } else { 3 });
+        let per_line = nodes.len().div_ceil(lines);
+        let line = match lines {
+            _ if diagram.is_touch => diagram.target_size(),
+            1 if self.centre.w / (per_line as i32) < 220 => 2 * LINE + 4,
+            1 => TARGET,
+            _ if diagram.is_interactive => TARGET,
+            _ => LINE + 2,
+        };
+        let h = lines as i32 * (line + NODE_GAP) - NODE_GAP;
+        self.quorum_heading = is_quorum.then_some(Box4 { h: LINE, ..self.centre });
+        self.place_grid(nodes, Box4 { y: self.centre.y + heading, h, ..self.centre }, per_line);
+        let taken = heading + h + NODE_GAP;
+        self.centre = Box4 { y: self.centre.y + taken, h: self.centre.h - taken, ..self.centre };
     }
 }

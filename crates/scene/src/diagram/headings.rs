@@ -3,14 +3,16 @@
 use highwater_phrase::metadata;
 use highwater_phrase::picture;
 use highwater_phrase::{Label, caption};
+use highwater_protocol::BrokerId;
 use highwater_protocol::leader::effective_min_isr;
 use highwater_protocol::produce::{Acks, admit};
 
-use super::canvas::{Canvas, chevron, class, label_mark};
+use super::canvas::{Canvas, chevron, chevron_up, class, label_mark};
 use super::target::{PictureTerm, TargetKind};
 use super::text::{LINE, Line};
 use super::{Diagram, footer, membership};
 use crate::draw::{Shape, Style, key};
+use crate::focus::Replicas;
 use crate::layout::Box4;
 use crate::mark::Mark;
 use crate::model::{MembershipView, PartitionView, ProcessView};
@@ -63,7 +65,8 @@ fn isr_heading(diagram: &Diagram<'_>, partition: &PartitionView) -> Vec<String> 
     } else if partition.leader.is_none() {
         Label::NoLeaderToFollow.text(diagram.locale.lang).to_owned()
     } else if diagram.has_several_partitions() && !partition.elr.is_empty() && !omitted.elr {
-        format!("ELR {}", partition.elr.len())
+        let ids = partition.elr.iter().map(|id| diagram.locale.id(BrokerId(*id)));
+        format!("ELR {{{}}}", Vec::from_iter(ids).join(","))
     } else if diagram.is_detailed {
         epoch()
     } else if let count @ 1.. = stalled(diagram, partition) {
@@ -94,8 +97,11 @@ pub(super) fn short_name(diagram: &Diagram<'_>, partition: &PartitionView) -> St
         .iter()
         .chain(others)
         .filter_map(|other| other.name.rsplit_once('-'));
+    let names_of_topic = names.clone().filter(|(other, _)| *other == topic);
     if names.all(|(other, _)| other == topic) {
         format!("P{index}")
+    } else if names_of_topic.count() == 1 {
+        topic.to_owned()
     } else {
         partition.name.to_string()
     }
@@ -111,6 +117,7 @@ pub(super) fn describe(diagram: &Diagram<'_>) -> impl Iterator<Item = String> {
 
 pub(super) fn draw(canvas: &mut Canvas<'_>) {
     let headings = match &canvas.diagram.scene.partitions[..] {
+        [_] if canvas.diagram.is_collapsed() => Vec::new(),
         [only] => heading(canvas, only),
         _ => partition_names(canvas),
     };
@@ -136,7 +143,9 @@ fn heading(canvas: &mut Canvas<'_>, partition: &PartitionView) -> Vec<Shape> {
             room -= w;
         }
     } else if let Some(name) = Line::fit(&[&partition.name], Style::Strong, room / 3) {
-        let w = name.width() + if diagram.is_interactive { 16 } else { 0 };
+        let has_sign =
+            diagram.is_interactive || diagram.subject.focus.replicas == Replicas::Expanded;
+        let w = name.width() + if has_sign { 16 } else { 0 };
         let x = area.right() - 6 - w;
         shapes.extend(name_button(canvas, partition, name, (x, y), target(x - 4, w + 8)));
         room -= w + 10;
@@ -170,6 +179,11 @@ fn name_button(
     target: Box4,
 ) -> Vec<Shape> {
     let (diagram, end) = (canvas.diagram, x + name.width());
+    if diagram.subject.focus.replicas == Replicas::Expanded && canvas.replicas_button.is_none() {
+        canvas.replicas_button(target);
+        let sign = (end + 12 <= target.right()).then(|| chevron_up((end + 7, y)));
+        return [name.at(x, y)].into_iter().chain(sign).collect();
+    }
     canvas.target(TargetKind::Partition(partition.id), target, || {
         picture::operate(diagram.locale.lang, &partition.name)
     });
@@ -191,7 +205,7 @@ fn partition_names(canvas: &mut Canvas<'_>) -> Vec<Shape> {
         }
         let tone = tone(diagram, partition, MembershipView::Isr);
         let isr = Line::first(&isr_heading(diagram, partition), Style::Note, room);
-        if let Some(line) = isr {
+        if let Some(line) = isr.filter(|_| canvas.frame.heading.h >= 2 * LINE) {
             shapes.extend(isr_label(canvas, line.tone(tone), (x, y + LINE)));
         }
     }

@@ -10,7 +10,6 @@ use highwater_protocol::sorting::SharedSort;
 use super::Diagram;
 use super::canvas::{Canvas, class, cross, when};
 use super::frame::Frame;
-use super::peers::Peers;
 use super::racks::single_cuts;
 use super::target::{TARGET, TargetKind};
 use crate::draw::trace::trace;
@@ -48,20 +47,14 @@ impl Tracks {
         for (hub, ends) in broker_links(diagram).into_iter().take(most as usize) {
             all.push(hub, ends, Side::Right);
         }
-        let is_controller_right = Peers::of(diagram).consumers.contains(&Node::Controller);
         for (hub, ends) in peer_links(diagram, is_narrow) {
-            let side = match (hub, is_narrow) {
-                (Node::Consumer, false) if diagram.is_detailed => Side::Left,
-                (Node::Consumer | Node::Member(_), false)
-                | (Node::Controller | Node::Voter(_), true) => Side::Right,
-                (Node::Controller, _) if is_controller_right => Side::Right,
-                _ => Side::Left,
-            };
+            let is_controller = matches!(hub, Node::Controller | Node::Voter(_));
+            let side = if is_controller && is_narrow { Side::Right } else { Side::Left };
             // Down to the leader and on to the consumer: one track is enough.
             let continues = |track: &Track| {
                 (track.hub, hub) == (Node::Producer, Node::Consumer) && track.ends == ends
             };
-            if is_narrow && ends.len() <= 1 && all.tracks.iter().any(continues) {
+            if ends.len() <= 1 && all.tracks.iter().any(continues) {
                 all.tracks.push(Track { hub, ends, side, index: 0 });
             } else if all.width(side) <= most * pitch {
                 all.push(hub, ends, side);
@@ -82,7 +75,7 @@ impl Tracks {
 
 /// A finger cuts links in the brokers' menus.
 fn has_buttons(diagram: &Diagram<'_>) -> bool {
-    diagram.is_interactive && !diagram.is_touch && !diagram.is_compact
+    diagram.is_interactive && diagram.has_wires && !diagram.is_touch && !diagram.is_compact
 }
 
 /// Whether one broker has a replica that follows another.
@@ -114,7 +107,10 @@ fn broker_links(diagram: &Diagram<'_>) -> Vec<(Node, Vec<Node>)> {
     links.retain(|link| matches!(link, (Node::Broker(_), Node::Broker(_))));
     let first = scene.partitions.first();
     let leader = first.and_then(|partition| partition.leader).map(broker);
-    let has_whole_links = diagram.is_interactive && !diagram.is_slim();
+    let has_whole_links = diagram.is_interactive
+        && diagram.has_wires
+        && !diagram.is_slim()
+        && !diagram.is_collapsed();
     if let (true, Some(partition), Some(leader)) = (has_whole_links, first, leader) {
         let replicas = partition.replicas.iter().map(|id| broker(*id));
         let is_whole = |node: &Node| !scene.cuts.contains(&(leader.min(*node), leader.max(*node)));
@@ -151,7 +147,13 @@ fn peer_links(diagram: &Diagram<'_>, is_narrow: bool) -> Vec<(Node, Vec<Node>)> 
             subject.controller && has_one_controller && has_buttons(diagram) && !is_narrow,
         ),
     ] {
-        if is_linked && (!diagram.is_slim() || subject.client_links) {
+        // Without wires, a track is kept only in a run whose client can end up at another broker than the leader.
+        let needs_track = if diagram.has_wires {
+            !diagram.is_slim() || subject.client_links
+        } else {
+            subject.client_links || !diagram.is_slim() && subject.has_strayed_client
+        };
+        if is_linked && needs_track {
             hubs.push(hub);
             let leaders = scene.partitions.iter().filter_map(|partition| {
                 let asked =
@@ -201,7 +203,7 @@ pub(super) fn draw(canvas: &mut Canvas<'_>) {
     let (diagram, frame) = (canvas.diagram, canvas.frame);
     let (mut lines, mut signs) = (Vec::new(), Vec::new());
     for track in &frame.tracks.tracks {
-        let distance = track.index * frame.tracks.pitch + frame.tracks.pitch / 2;
+        let distance = frame.arrows + track.index * frame.tracks.pitch + frame.tracks.pitch / 2;
         let x = match track.side {
             Side::Left => frame.centre.x - distance - 1,
             Side::Right => frame.centre.right() + distance + 1,
@@ -214,11 +216,19 @@ pub(super) fn draw(canvas: &mut Canvas<'_>) {
         for end in [broken, working].concat() {
             let Some((finish, y)) = branch(frame, track, end, x) else { continue };
             let is_cut = cut.contains(&end);
+            let is_leader = diagram
+                .scene
+                .partitions
+                .iter()
+                .any(|partition| partition.leader.map(broker) == Some(end));
+            if !diagram.has_wires && !is_cut && is_leader {
+                continue;
+            }
             let style = class([Style::Link, when(is_cut, diagram.outage_tone())]);
             lines.push(Shape::path(style, format!("{start}V{y}{finish}")));
             // Records flow to the follower.
             for (to, from, y) in [(end, track.hub, y), (track.hub, end, hub_y)] {
-                if !is_cut && follows(diagram, to, from) {
+                if !is_cut && frame.arrows == 0 && follows(diagram, to, from) {
                     signs.push(Shape::path(
                         class([Style::Arrow]),
                         trace("M# #l8 -5v10z", &[frame.card.right() - 2, y]),
@@ -227,7 +237,7 @@ pub(super) fn draw(canvas: &mut Canvas<'_>) {
             }
             // On the track that both clients share, each has its sign at its own end.
             let is_client = matches!(track.hub, Node::Producer | Node::Consumer);
-            let y = if frame.is_narrow && is_client && track.ends.len() == 1 { hub_y } else { y };
+            let y = if is_client && track.ends.len() == 1 { hub_y } else { y };
             // The button of the last row stays inside the picture.
             let y = y.min(diagram.size.height - TARGET / 2);
             if is_cut {

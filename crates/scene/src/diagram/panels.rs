@@ -35,12 +35,17 @@ pub(super) fn describe(diagram: &Diagram<'_>) -> impl Iterator<Item = String> {
 
 pub(super) fn shapes(canvas: &Canvas<'_>) -> Vec<Shape> {
     let (lang, mut shapes) = (canvas.diagram.locale.lang, Vec::new());
+    let mut indent = 0;
     for (panel, area) in canvas.diagram.panels().iter().zip(&canvas.frame.panels) {
-        let Some(title) = Line::fit(&[title(panel, lang)], Style::Strong, area.w / 2) else {
+        let Some(title) = Line::fit(&[title(panel, lang)], Style::Strong, area.w * 3 / 5) else {
             continue;
         };
-        let (mut x, y) = (area.x + title.width() + 8, area.centre().1);
-        shapes.push(title.at(area.x + 2, y));
+        // A panel without a title continues the one above it.
+        if title.width() > 0 {
+            indent = title.width() + 14;
+            shapes.push(title.at(area.x + 8, area.centre().1));
+        }
+        let (mut x, y) = (area.x + indent, area.centre().1);
         let chips = chips(panel, lang);
         for (index, (text, tone)) in chips.iter().enumerate() {
             let room = area.right() - x - 6 - if index + 1 < chips.len() { ELLIPSIS } else { 0 };

@@ -33,7 +33,9 @@ pub(super) fn heights(diagram: &Diagram<'_>, card_width: i32) -> (i32, i32) {
 
 /// Whether the text needs a line of its own: for the name of an error, or because the logs take the whole width.
 fn needs_two_lines(diagram: &Diagram<'_>, card_width: i32) -> bool {
-    !diagram.is_compact && (diagram.is_interactive || diagram.is_detailed || card_width < 380)
+    !diagram.is_compact
+        && !diagram.is_map
+        && (diagram.is_interactive || diagram.is_detailed || card_width < 380)
 }
 
 impl<'a> Diagram<'a> {
@@ -87,7 +89,7 @@ pub(super) fn draw(canvas: &mut Canvas<'_>) -> Vec<(u32, Box4)> {
     }
 
     // The summary ends before the records or the first note. If no wording does, the shortest displaces records.
-    let limit = if has_two_lines {
+    let limit = if has_two_lines || diagram.is_map {
         text.right - notes.first().map_or(0, |note| note.least_width() + SPACE)
     } else {
         first.window.cell_edges(first.log.right()).next().unwrap_or(text.right)
@@ -109,6 +111,7 @@ pub(super) fn draw(canvas: &mut Canvas<'_>) -> Vec<(u32, Box4)> {
     let placed: Vec<_> = columns
         .partitions
         .iter()
+        .filter(|_| !diagram.is_map)
         .flat_map(|column| places::of(diagram, &writes, column, row))
         .collect();
     let tiles = placed.iter().map(|(write, place)| tiles::record(diagram, write, *place));

@@ -17,6 +17,9 @@ const REST: i32 = 80;
 
 /// The racks that get a region: none if there is only one, or if the picture is too low.
 pub(super) fn regions<'a>(diagram: &'a Diagram<'_>) -> Vec<&'a str> {
+    if diagram.is_collapsed() {
+        return Vec::new();
+    }
     let all = diagram.subject.deployment.distinct_racks().map(|(_, name)| name);
     let brokers = diagram.scene.brokers.iter().map(|it| Node::Broker(BrokerId(it.id)));
     let nodes = brokers.chain(voters(diagram));

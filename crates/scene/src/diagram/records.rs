@@ -10,12 +10,13 @@ use super::canvas::{Canvas, class, cross, rect, when};
 use super::columns::Column;
 use super::target::TargetKind;
 use super::text::Line;
-use super::{Diagram, details};
+use super::{Diagram, details, notes};
 use crate::draw::trace::trace;
 use crate::draw::{Shape, Style, pattern};
 use crate::layout::Box4;
 use crate::mark::Mark;
 use crate::model::{Cell, Fate, LaneView};
+use crate::records::TransactionState;
 
 pub(super) fn state(diagram: &Diagram<'_>, cell: &Cell) -> Style {
     match cell.fate {
@@ -49,6 +50,23 @@ pub(super) fn tile(area: Box4, state: Style, hue: Style, is_unflushed: bool) -> 
         _ => {}
     }
     shapes
+}
+
+/// The shape of a record below the high watermark that a `read_committed` consumer does not get, and the tone of its name.
+fn transactional_tile(area: Box4, state: TransactionState) -> Option<(Vec<Shape>, Style)> {
+    Some(match state {
+        TransactionState::Committed => return None,
+        TransactionState::Open => {
+            (vec![rect([Style::Tile, Style::Stalled, Style::Waiting], area, 4)], Style::Stalled)
+        }
+        TransactionState::Aborted => (
+            vec![rect([Style::Tile, Style::Aborted], area, 4), slash(area, Style::None)],
+            Style::Truncated,
+        ),
+        TransactionState::Marker => {
+            (vec![rect([Style::Tile, Style::Marker], area, area.h / 2)], Style::None)
+        }
+    })
 }
 
 /// The edge of a lost record, showing from behind the one that took its offset.
@@ -148,7 +166,11 @@ fn record(canvas: &mut Canvas<'_>, lane: &LaneView, cell: &Cell, area: Box4, top
     let omitted = diagram.subject.omitted;
     let is_unflushed = is_here && !cell.on_disk && diagram.shows_flush();
     let hue = diagram.hue(cell.epoch, lane.first_epoch);
-    let mut shapes = tile(own, state, hue, is_unflushed);
+    let transaction = diagram.transaction(&cell.name).filter(|_| state == Style::Committed);
+    let special = transaction.and_then(|transaction| transactional_tile(own, transaction));
+    let ink = special.as_ref().map_or(state, |(_, ink)| *ink);
+    let mut shapes =
+        special.map_or_else(|| tile(own, state, hue, is_unflushed), |(shapes, _)| shapes);
     let weave = pattern(cell.epoch, lane.first_epoch);
     if is_here && weave != Style::None && diagram.colours_epochs() {
         shapes.push(rect([Style::Weave, weave], own, 4));
@@ -162,7 +184,7 @@ fn record(canvas: &mut Canvas<'_>, lane: &LaneView, cell: &Cell, area: Box4, top
     if has_hue {
         shapes.insert(1, rect([Style::Tile, Style::Committed, hue], own.grown(-3), 2));
     }
-    shapes.extend(name(&cell.name, own, if has_hue { Style::Committed } else { state }));
+    shapes.extend(name(&cell.name, own, if has_hue { Style::Committed } else { ink }));
     if cell.scar {
         shapes.insert(0, replaced(own));
     }
@@ -176,6 +198,7 @@ fn record(canvas: &mut Canvas<'_>, lane: &LaneView, cell: &Cell, area: Box4, top
         let state = match state {
             Style::Lost => diagram.lost_text(),
             Style::Truncated => Term::Truncated.text(lang),
+            _ if let Some(transaction) = transaction => notes::transaction_text(transaction, lang),
             _ if cell.scar => Term::ReplacedLost.text(lang),
             Style::Committed => Label::Committed.text(lang).to_owned(),
             _ => Label::Uncommitted.text(lang).to_owned(),

@@ -1,7 +1,8 @@
 //! What is wrong with a replica, in the free space after its records.
 
 use highwater_engine::Node;
-use highwater_phrase::{Label, capacity, hosts, metadata, picture, result};
+use highwater_engine::event::ElectedFrom;
+use highwater_phrase::{Label, capacity, hosts, marks, metadata, picture, result};
 use highwater_protocol::{BrokerId, PartitionId};
 
 use super::canvas::{Canvas, when};
@@ -40,12 +41,31 @@ pub enum Remark {
     NoLink(Vec<Node>),
     /// It has records of a partition that the cluster has forgotten.
     Forgotten,
+    /// It has been elected since the previous moment.
+    Elected(ElectedFrom),
 }
 
 impl Diagram<'_> {
     pub(super) fn is_forgotten(&self, partition: &PartitionView) -> bool {
         let loss = self.applications.and_then(|snapshot| snapshot.metadata_loss.as_ref());
         loss.is_some_and(|loss| loss.partitions.contains(&PartitionId(partition.id)))
+    }
+
+    /// Whether a partition lacks a leader, and the controller knows that this broker did not shut down cleanly.
+    pub(super) fn has_unclean_shutdown(&self, broker: u8) -> bool {
+        self.applications
+            .is_some_and(|snapshot| snapshot.unclean_shutdowns.contains(BrokerId(broker)))
+            && self
+                .scene
+                .partitions
+                .iter()
+                .any(|partition| partition.leader.is_none() && partition.replicas.contains(&broker))
+    }
+
+    fn election_remark(&self, partition: &PartitionView, lane: &LaneView) -> Option<Remark> {
+        let (leader, from) = self.applications?.elections.get(&partition.id)?;
+        let is_elected = *leader == lane.broker && partition.leader == Some(lane.broker);
+        is_elected.then_some(Remark::Elected(*from))
     }
 
     /// The labels of a replica, the most important first.
@@ -96,6 +116,7 @@ impl Diagram<'_> {
             }
             _ => Vec::new(),
         };
+        remarks.splice(..0, self.election_remark(partition, lane));
         if let RoleView::Throttled(_, rate) = lane.role {
             remarks.push(Remark::Throttled(rate));
         }
@@ -123,6 +144,14 @@ impl Remark {
         match self {
             Remark::Removed => (picture::removed_replica(lang), None),
             Remark::Forgotten => (metadata::stray(lang), Some(metadata::stray_short(lang))),
+            Remark::Elected(ElectedFrom::Isr) => (marks::elected_from_isr(lang), None),
+            Remark::Elected(ElectedFrom::Elr) => {
+                (marks::elected_from_elr(lang), Some(marks::elected_from_elr_short(lang)))
+            }
+            Remark::Elected(ElectedFrom::LastKnownLeader) => {
+                (marks::elected_last(lang), Some(marks::elected_last_short(lang)))
+            }
+            Remark::Elected(ElectedFrom::AnyReplica) => (marks::elected_unclean(lang), None),
             Remark::EmptyLeader => (result::empty_leader(lang), None),
             Remark::DirOffline => (
                 hosts::dir_offline(lang),
@@ -149,6 +178,32 @@ impl Remark {
     }
 }
 
+/// The remarks about elections, which no other part of the text alternative has.
+pub(super) fn describe(diagram: &Diagram<'_>) -> Vec<String> {
+    let unclean =
+        diagram.scene.brokers.iter().filter(|broker| diagram.has_unclean_shutdown(broker.id));
+    let mut sentences = Vec::from_iter(unclean.map(|broker| {
+        format!(
+            "{}: {}",
+            diagram.locale.broker(broker.id),
+            marks::unclean_shutdown(diagram.locale.lang)
+        )
+    }));
+    for partition in &diagram.scene.partitions {
+        for lane in diagram.scene.replicas(partition.id) {
+            sentences.extend(diagram.election_remark(partition, lane).map(|remark| {
+                format!(
+                    "{}, {}: {}",
+                    diagram.locale.broker(lane.broker),
+                    lane.name,
+                    remark.wordings(diagram).0
+                )
+            }));
+        }
+    }
+    sentences
+}
+
 /// The labels of a replica, in a card at the height `top`.
 pub(super) fn draw(
     canvas: &mut Canvas<'_>,
@@ -168,8 +223,12 @@ pub(super) fn draw(
     let elr = membership::elr_label(canvas, partition, lane, &mut free, top);
     let is_lost = last.is_some_and(|cell| cell.fate == Fate::Lost);
     let remarks = diagram.remarks(partition, lane);
+    let election = diagram.election_remark(partition, lane).map(|remark| remark.wordings(diagram));
     let wordings = if is_lost {
-        vec![diagram.lost_text(), Label::LostRecord.text(diagram.locale.lang).to_owned()]
+        let lost = Label::LostRecord.text(diagram.locale.lang).to_owned();
+        let reasons = election.into_iter().flat_map(|(long, short)| [Some(long), short]).flatten();
+        let with_reason = Vec::from_iter(reasons.map(|reason| format!("{lost} · {reason}")));
+        [with_reason, vec![diagram.lost_text(), lost]].concat()
     } else {
         let (texts, short): (Vec<_>, Vec<_>) =
             remarks.iter().map(|it| it.wordings(diagram)).unzip();

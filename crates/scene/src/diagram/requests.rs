@@ -88,7 +88,7 @@ fn waiting_at(diagram: &Diagram<'_>, frame: &Frame, leader: &BrokerView) -> Vec<
 
 fn line(frame: &Frame, from: Node, to: Node) -> Option<RequestLine> {
     let (sender, receiver) = (frame.node(from)?, frame.node(to)?);
-    let has_row = |node| matches!(node, Node::Broker(_) | Node::Producer);
+    let has_row = |node| !matches!(node, Node::Controller | Node::Voter(_));
     if !(frame.is_narrow || (has_row(from) && has_row(to))) {
         let area = frame.requests_left;
         let end =

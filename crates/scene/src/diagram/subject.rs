@@ -5,8 +5,10 @@ use std::collections::BTreeSet;
 use highwater_engine::command::Stop;
 use highwater_engine::deployment::Deployment;
 use highwater_engine::event::{Event, Fact};
+use highwater_engine::host::HostAction;
 use highwater_engine::{Cluster, Node};
 
+use crate::focus::Focus;
 use crate::model::Scene;
 
 /// The optional parts of a diagram. Deciding them once per run keeps the layout still.
@@ -31,10 +33,15 @@ pub struct Subject {
     /// What the scenario asks for.
     #[doc(hidden)]
     pub added: Added,
+    /// The rows and marks that show what the run is about.
+    #[doc(hidden)]
+    pub focus: Focus,
     /// Whether to leave room for a cut link between brokers.
     pub(super) broker_links: bool,
     /// Whether to leave room for a cut link of a client.
     pub(super) client_links: bool,
+    /// Whether a client can use a running broker that is not the leader: a follower in its rack, or a former leader.
+    pub(super) has_strayed_client: bool,
     /// Node ids, racks and process roles.
     pub(crate) deployment: Deployment,
     /// Whether the run uses a feature that no release of Kafka has.
@@ -102,6 +109,7 @@ impl Subject {
         self.has_traffic |= last.has_traffic();
         self.deployment.clone_from(last.deployment());
         self.consumer |= last.consumer().is_some();
+        self.has_strayed_client |= last.read_replica().is_some();
         let running = last.members().iter().filter(|member| member.is_up);
         self.members.extend(running.map(|member| member.id.consumer));
         for event in events {
@@ -113,6 +121,9 @@ impl Subject {
                 }
                 Fact::Flushed { .. } | Fact::Stopped { how: Stop::PowerCut, .. } => {
                     self.flush = true
+                }
+                Fact::HostChanged { action: HostAction::Freeze, .. } => {
+                    self.has_strayed_client = true
                 }
                 Fact::ProducerCrashed => self.producer = true,
                 Fact::MemberStopped { member, .. } => {
@@ -144,6 +155,7 @@ impl Subject {
 
     fn add_link(&mut self, a: Node, b: Node) {
         self.client_links |= matches!(a.max(b), Node::Producer | Node::Consumer);
+        self.has_strayed_client |= matches!(a.max(b), Node::Controller | Node::Voter(_));
         match a.max(b) {
             Node::Broker(_) => self.broker_links = true,
             Node::Controller | Node::Voter(_) => self.controller = true,

@@ -60,6 +60,12 @@ pub enum TargetKind {
     /// A partition's name.
     #[doc(hidden)]
     Partition(u16),
+    /// A partition's column in the map.
+    #[doc(hidden)]
+    OpenPartition(u16),
+    /// The button that opens or closes the replicas of a collapsed row.
+    #[doc(hidden)]
+    Replicas,
 }
 
 impl Target {
@@ -72,6 +78,8 @@ impl Target {
             TargetKind::Menu(broker) => format!("menu-{broker}"),
             TargetKind::ClientMenu(node) => format!("menu-{}", node.name(ids)),
             TargetKind::Partition(id) => format!("partition-{id}"),
+            TargetKind::OpenPartition(id) => format!("map-{id}"),
+            TargetKind::Replicas => "replicas".to_owned(),
             TargetKind::Region { is_isr, .. } => {
                 if is_isr { "region-isr" } else { "region-elr" }.to_owned()
             }

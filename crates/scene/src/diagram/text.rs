@@ -59,6 +59,11 @@ impl Line {
         Box4 { x, y: y - LINE / 2, w: self.width(), h: LINE }
     }
 
+    /// The same text in a font that is not wider.
+    pub(super) fn font(self, font: Style) -> Line {
+        Line { font, ..self }
+    }
+
     pub(super) fn tone(self, tone: Style) -> Line {
         Line { tone, ..self }
     }
@@ -76,16 +81,4 @@ impl Line {
 /// Wordings of a list of notes: all of them, then fewer and fewer.
 pub(super) fn prefixes(notes: &[String]) -> Vec<String> {
     (1..=notes.len()).rev().map(|count| notes[..count].join(" · ")).collect()
-}
-
-/// A name such as `NOT_ENOUGH_REPLICAS` in lines that fit into `room`, broken after underscores.
-pub(super) fn wrap_constant(name: &str, font: Style, room: i32) -> Vec<String> {
-    let mut lines: Vec<String> = Vec::new();
-    for word in name.split_inclusive('_') {
-        match lines.last_mut() {
-            Some(line) if text_width(&format!("{line}{word}"), font) <= room => line.push_str(word),
-            _ => lines.push(word.to_owned()),
-        }
-    }
-    lines
 }

@@ -56,13 +56,16 @@ impl Diagram<'_> {
     }
 
     fn has_one_watermark(&self) -> bool {
-        !self.shows_own_watermarks() && !self.subject.omitted.high_watermark
+        let is_hidden = self.subject.omitted.high_watermark || self.is_collapsed() || self.is_map;
+        !self.shows_own_watermarks() && !is_hidden
     }
 }
 
 /// The height of the label below the brokers.
 pub(super) fn label_height(diagram: &Diagram<'_>) -> i32 {
     match diagram.has_one_watermark() {
+        // The map has the sizes of the ISRs there.
+        false if diagram.is_map => super::map::ROW,
         false => 0,
         true if diagram.is_interactive && !diagram.is_compact => diagram.target_size(),
         true => LINE,
@@ -118,7 +121,11 @@ fn pieces(canvas: &Canvas<'_>, column: &Column, offset: u32) -> Vec<(i32, i32)> 
         let lane = broker.lanes.iter().find(|lane| lane.partition == column.partition);
         let (top, bottom) = (
             card.y + if column.area.y > 0 { column.log.y - 2 } else { 0 },
-            card.bottom() + frame.gap,
+            if frame.card_line > 0 {
+                card.bottom() - frame.card_line - 1
+            } else {
+                card.bottom() + frame.gap
+            },
         );
         let middle = card.y + column.log.centre().1;
         let has_bar = lane.is_some_and(|lane| diagram.has_bar(lane));

@@ -103,6 +103,18 @@ impl Window {
         }
     }
 
+    /// A window without records, for a column of the map.
+    pub(super) fn empty(log: Box4) -> Window {
+        Window {
+            slots: Vec::new(),
+            folds: Vec::new(),
+            pitch: log.w.max(1),
+            fold: FOLD,
+            gap: GAP,
+            end: log.right(),
+        }
+    }
+
     pub(super) fn offsets(&self) -> impl Iterator<Item = u32> {
         self.slots.iter().map(|(offset, _)| *offset)
     }
@@ -182,6 +194,7 @@ fn least_cell_width(diagram: &Diagram<'_>, lanes: &[&LaneView], log: Box4) -> i3
         .map(|cell| text_width(cell.name.trim_start_matches('#'), Style::Strong))
         .max()
         .unwrap_or(0);
+    let name = name.max(super::notes::column_width(diagram) - GAP);
     let least = match log.w {
         _ if diagram.is_slim() && diagram.is_interactive => 27,
         ..180 if !diagram.is_interactive => 18,

@@ -148,6 +148,8 @@ styles! {
     Bar = "d-bar";
     BarTrack = "d-bar-track";
     Gauge = "d-gauge";
+    Aborted = "d-aborted";
+    Marker = "d-marker";
 }
 
 impl Style {

@@ -214,6 +214,7 @@ impl Picture<'_> {
         let end = |broker| state.log(broker, id).map_or(0, |it| it.end().0);
         Some(match *remark {
             Remark::Removed => !known.replicas.contains(&broker),
+            Remark::Elected(_) => known.leader? == broker,
             Remark::EmptyLeader => known.leader? == broker && end(broker) == 0,
             Remark::DirOffline => state.hosts().is_offline(broker, id),
             Remark::StillLeader => known.leader? == broker && !state.has_process(broker),

@@ -191,18 +191,9 @@ pub(super) fn detection(
 
 /// Whether the controllers have a leader. `None` without a quorum, and while a running majority has none.
 pub(super) fn quorum(state: &Cluster) -> Option<DecisionKind> {
-    let voters = state.voters().first()?.voter.voters;
-    // A count of running controllers would be wrong if one of them can't vote.
-    let are_all_voters = state
-        .voters()
-        .iter()
-        .all(|node| node.voter.voters == voters && voters.has(node.voter.id, node.voter.disk));
-    if !are_all_voters {
-        return None;
-    }
-    let total = voters.ids().len();
-    let running = state.voters().iter().filter(|voter| voter.is_up).count();
-    match (state.active_controller(), is_majority(running, voters.ids())) {
+    let (running, voters) = state.running_voters()?;
+    let total = voters.len();
+    match (state.active_controller(), is_majority(running, voters)) {
         (Some(_), true) => Some(DecisionKind::Majority { running, total }),
         (None, false) => Some(DecisionKind::NoMajority { running, total }),
         _ => None,

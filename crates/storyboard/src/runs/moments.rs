@@ -1,17 +1,14 @@
-//! The moments of the runs: their sentences, their scenes and the sequence diagrams of their record.
+//! The moments of the runs: their sentences, and the sequence diagrams of their record.
 
-use highwater_engine::Event;
 use highwater_engine::mirror::Site;
 use highwater_phrase::Lang;
-use highwater_protocol::lag::Millis;
 use highwater_scenario::Timeline;
-use highwater_scene::SceneSnapshot;
 use highwater_scene::sequence::Sequence;
 
-use super::{Storyboard, Which, recent_events, scene};
+use super::{Storyboard, Which};
 use crate::cause::sequence;
 use crate::cause::{Question, failover, group, metadata};
-use crate::moments::{Moment, MomentKind, Moments};
+use crate::moments::{Moment, Moments};
 use crate::write::Write;
 
 impl Storyboard {
@@ -24,7 +21,7 @@ impl Storyboard {
         }))
     }
 
-    fn drawn_before(&self) -> Option<&Timeline> {
+    pub(super) fn drawn_before(&self) -> Option<&Timeline> {
         self.result()?.before().and(self.before())
     }
 
@@ -32,44 +29,6 @@ impl Storyboard {
     #[must_use]
     pub fn sentences(&self, moment: &Moment, lang: Lang) -> [String; 2] {
         moment.sentences(self.before(), &self.now, lang)
-    }
-
-    /// The scene of a run at a moment or on the way there, around the moment's record.
-    #[must_use]
-    pub fn moment_scene(
-        &self,
-        moment: &Moment,
-        which: Which,
-        position: usize,
-        time: Millis,
-    ) -> Option<SceneSnapshot> {
-        let (own, (run, on_the_way)) = (moment.of(which)?, self.shown(which, position, time));
-        let is_reached = position == moment.now.position && time <= moment.at;
-        let position = if is_reached { own.position } else { on_the_way };
-        self.scene_around(moment, which, position, &recent_events(run, position))
-    }
-
-    /// The scene of a run at one of its own positions, around a moment's record.
-    #[must_use]
-    pub fn scene_around(
-        &self,
-        moment: &Moment,
-        which: Which,
-        position: usize,
-        recent: &[&Event],
-    ) -> Option<SceneSnapshot> {
-        let (own, run) = (moment.of(which)?, self.run(which));
-        let is_at_result = moment.kind == MomentKind::Result && position == own.position;
-        let state = if is_at_result && which == Which::Before {
-            self.result()?.state_before(run, &self.now)?
-        } else {
-            run.state_at(position)
-        };
-        let scene = scene(run, position, &state, recent, own.offset);
-        Some(match &own.record {
-            Some(name) => scene.with_write(&state, name),
-            None => scene,
-        })
     }
 
     /// The messages that show a run's part of the cause. There are none unless the moments follow a record.

@@ -227,6 +227,12 @@ impl Player {
         self.figure.choose(side);
     }
 
+    /// Opens the one row of each partition into its replicas, or closes it again.
+    #[wasm_bindgen(js_name = toggleReplicas)]
+    pub fn toggle_replicas(&mut self) {
+        self.figure.toggle_replicas();
+    }
+
     /// The SVG after an animation step. `compared` marks what differs from the other side.
     #[must_use]
     pub fn picture(

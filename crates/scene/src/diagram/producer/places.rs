@@ -1,7 +1,7 @@
 //! Which of the producer's records are drawn, and where.
 //!
 //! Records stand in the order of writing. Each is above its offset, or above the log end until it has one, and moves to the
-//! right if an earlier record has that column.
+//! right if an earlier record has that column. Above a ruler of offsets, a record that failed without one stands last.
 
 use highwater_phrase::traffic_number;
 
@@ -54,8 +54,12 @@ fn choose<'a>(
     let own_column =
         |write: &WriteView| edges.binary_search(&column.window.cell_x(write.offset?)?).ok();
     let log_end = diagram.scene.log_end(column.partition);
+    let order = |write: &WriteView| {
+        (!diagram.is_compact && write.state.has_failed() && write.offset.is_none(), write.id)
+    };
     let claim = |write: &'a WriteView| {
-        let mut from_here = records().skip_while(|other| other.id < write.id);
+        let mut from_here =
+            records().skip_while(|other| other.id < write.id).filter(|_| !order(write).0);
         let offset = from_here.find_map(|other| other.offset).unwrap_or(log_end);
         let edge = column.window.edge(offset);
         (write, edges.partition_point(|x| *x < edge))
@@ -86,7 +90,7 @@ fn choose<'a>(
         [subject, held().next(), failed.clone().next(), drawn.clone().find(|write| write.is_lost)];
     let mut claims: Vec<Claim<'a>> = Vec::new();
     let add = |claims: &mut Vec<Claim<'a>>, write: &'a WriteView| {
-        let index = claims.binary_search_by_key(&write.id, |(other, _)| other.id).err();
+        let index = claims.binary_search_by_key(&order(write), |(other, _)| order(other)).err();
         index.filter(|_| claims.len() < count).inspect(|index| claims.insert(*index, claim(write)))
     };
     for write in needed.into_iter().flatten() {

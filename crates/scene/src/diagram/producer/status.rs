@@ -3,7 +3,7 @@
 use highwater_engine::capacity::Amount;
 use highwater_phrase::picture::{self, Term};
 use highwater_phrase::status::retrying;
-use highwater_phrase::{Label, Lang, capacity, caption, result};
+use highwater_phrase::{Label, Lang, capacity, caption, marks, result};
 
 use crate::diagram::Diagram;
 use crate::diagram::text::{Line, text_width};
@@ -140,7 +140,16 @@ pub(super) fn notes(diagram: &Diagram<'_>, writes: &Writes) -> Vec<Status> {
             .map(|word| format!("{} {word}", write.name));
         notes.push(Status { wordings: words.into(), tone: Style::Bad });
     } else if producer.lost > 0 {
-        notes.push(Status::new(picture::unaware_of_loss(lang), Style::Bad));
+        // The note follows the last record, which need not be the lost one.
+        let mut lost = writes.records.iter().filter(|write| write.is_lost);
+        let wordings = match (lost.next(), lost.next(), producer.lost) {
+            (Some(write), None, 1) => vec![
+                marks::unaware_of(lang, &write.name),
+                format!("{} {}", write.name, Label::LostTag.text(lang)),
+            ],
+            _ => vec![picture::unaware_of_loss(lang)],
+        };
+        notes.push(Status { wordings, tone: Style::Bad });
     }
     if diagram.is_detailed {
         notes.extend(producer.batches.iter().map(|batch| {

@@ -13,7 +13,10 @@ pub(super) const LAYERS: &[(&str, &[&str])] = &[
     ("highwater-explorer", &["highwater-engine", "highwater-protocol", "highwater-scenario"]),
     ("highwater-scenario", &["highwater-engine", "highwater-input", "highwater-protocol"]),
     ("highwater-kafka-text", &["highwater-engine", "highwater-input", "highwater-protocol"]),
-    ("highwater-scene", &["highwater-engine", "highwater-phrase", "highwater-protocol"]),
+    (
+        "highwater-scene",
+        &["highwater-engine", "highwater-kafka-text", "highwater-phrase", "highwater-protocol"],
+    ),
     ("highwater-wire", &["highwater-explorer", "highwater-phrase"]),
     (
         "highwater-answers",

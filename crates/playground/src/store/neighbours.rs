@@ -1,0 +1,73 @@
+//! Plays the slider positions next to the present one ahead of time, so that a step to one of them replays nothing.
+
+use highwater_scenario::settings::Setting;
+use highwater_scenario::sweep::RF_MAX;
+use highwater_storyboard::runs::Before;
+
+use super::settings::with;
+use super::visited::Visits;
+use super::{Choices, Store};
+use crate::pair;
+
+impl Store {
+    /// Whether the picture stands still, so that a pause of the page would not be seen.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn is_idle(&self) -> bool {
+        !self.is_playing || self.clock.is_pausing()
+    }
+
+    /// Whether [`Store::prepare_neighbour`] has something to do.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn has_unprepared_neighbour(&self) -> bool {
+        self.next_neighbour().is_some()
+    }
+
+    /// Plays one neighbouring position, and keeps it with the visited ones.
+    #[doc(hidden)]
+    pub fn prepare_neighbour(&mut self) {
+        let Some(choices) = self.next_neighbour() else { return };
+        self.visits.note_attempt(choices.settings);
+        if let Some(visit) = self.visit(choices) {
+            // The moments are computed on first use, which would be during the move.
+            let _ = visit.runs.moments();
+            self.visits.keep(visit);
+        }
+    }
+
+    /// The choices that one step of a slider would lead to, unless their runs are kept or were tried.
+    fn next_neighbour(&self) -> Option<Choices> {
+        let run = &self.runs.now;
+        // After an action, each move writes the history as a new scenario. A pair's sliders depend on its shown cluster.
+        let is_repeatable =
+            self.derived.is_script_only && run.pair().is_none() && !self.choices.is_finding;
+        if !is_repeatable || !Visits::can_keep_two(run.work()) {
+            return None;
+        }
+        let at = pair::slider_position(run);
+        let mut sliders =
+            [(Setting::ReplicationFactor, at.rf), (Setting::MinInsyncReplicas, at.min_isr)];
+        if self.last_set == Some(Setting::MinInsyncReplicas) {
+            sliders.reverse();
+        }
+        let most = RF_MAX.max(run.last().brokers().len() as u8);
+        let steps = sliders.into_iter().flat_map(|(setting, value)| {
+            [value + 1, value.saturating_sub(1)].map(|value| (setting, value))
+        });
+        steps.filter(|(_, value)| (1..=most).contains(value)).find_map(|(setting, value)| {
+            let settings = with(self.choices.settings, setting, Some(value.into()))
+                .without_defaults(&self.choices.scenario);
+            let mut choices = Choices {
+                settings,
+                fast_forward: None,
+                site: None,
+                ..self.choices.without_actions()
+            };
+            if self.last_set != Some(setting) && self.before_run().is_none() {
+                choices.before = Some(Before::drawn(self.choices.settings));
+            }
+            self.visits.lacks(&choices).then_some(choices)
+        })
+    }
+}

@@ -1,0 +1,62 @@
+//! Chooses the timeouts that a picture shows while they run.
+
+use highwater_engine::Fact;
+use highwater_engine::event::IsrChangedBy;
+use highwater_engine::timeouts::Timeout;
+use highwater_engine::transactions::TransactionEnd;
+use highwater_protocol::ErrorCode;
+use highwater_protocol::group::MemberGone;
+use highwater_scenario::Timeline;
+
+use crate::cause::Question;
+
+/// The timeouts that end the waits of a failure. Two pictures have room for them only if the runs differ in that.
+pub(super) fn of_failure(runs: usize, question: Option<Question>) -> Vec<Timeout> {
+    if runs == 1 || question == Some(Question::Detection) {
+        vec![Timeout::BrokerSession, Timeout::ReplicaLag, Timeout::MemberSession]
+    } else {
+        Vec::new()
+    }
+}
+
+/// The timeouts that expire in a script, if one of them is running at a caption.
+pub(super) fn of_script(runs: &[&Timeline]) -> Vec<Timeout> {
+    let mut timeouts = Vec::new();
+    for event in runs.iter().flat_map(|run| run.events()) {
+        for timeout in expired(&event.fact) {
+            if !timeouts.contains(timeout) {
+                timeouts.push(*timeout);
+            }
+        }
+    }
+    let is_seen = |run: &&Timeline| {
+        let is_running = |position| {
+            let state = run.state_at(position);
+            timeouts.iter().any(|timeout| !state.running_timeouts(*timeout).is_empty())
+        };
+        run.captions().next().is_none()
+            || run.captions().any(|caption| is_running(caption.position))
+    };
+    if timeouts.is_empty() || runs.iter().any(is_seen) { timeouts } else { Vec::new() }
+}
+
+/// The timeouts whose end an event can be.
+fn expired(fact: &Fact) -> &'static [Timeout] {
+    match fact {
+        Fact::Fenced { .. } => &[Timeout::BrokerSession],
+        Fact::IsrChanged { by: IsrChangedBy::Leader, from, to, .. } if to.len() < from.len() => {
+            &[Timeout::ReplicaLag]
+        }
+        Fact::MemberGone { why: MemberGone::SessionExpired, .. } => &[Timeout::MemberSession],
+        Fact::MemberGone { why: MemberGone::PolledTooLate | MemberGone::NotRejoined, .. } => {
+            &[Timeout::PollInterval]
+        }
+        Fact::TransactionEnded { end: TransactionEnd::Abort, .. } => &[Timeout::Transaction],
+        Fact::WillRetry { error: ErrorCode::RequestTimedOut, .. } => &[Timeout::Request],
+        Fact::Refused { error: ErrorCode::RequestTimedOut, .. }
+        | Fact::Unknown { error: ErrorCode::RequestTimedOut, .. } => {
+            &[Timeout::Request, Timeout::Delivery]
+        }
+        _ => &[],
+    }
+}
