@@ -15,15 +15,24 @@ import { Host } from "./host.ts";
 /** Every release since `06841c04` has these. */
 const FAILURES = ["crash-mid-write", "disk-dies", "long-maintenance", "stale-replica-returns", "power-cut"];
 const ownText = (text: string) => `own-text?text=${encodeURIComponent(text)}`;
-/** No value is the one before the drag, so there are always two runs. */
+/** No value is the one before the first move, so there are always two runs. Only the step to 1 is not to a neighbouring position. */
 const RUNS = [
-  ...FAILURES.map((name) => ({ name, hash: `${name}?kafka=4.4`, values: ["4", "5", "2", "1"] })),
-  { name: "five replicas, five minutes", hash: ownText(HISTORY), values: ["4", "3", "2", "1"] },
-  { name: "six partitions, two minutes", hash: ownText(LARGE), values: ["4", "5", "2", "1"] },
+  ...FAILURES.map((name) => ({ name, hash: `${name}?kafka=4.4`, values: ["4", "5", "1", "2"] })),
+  { name: "five replicas, five minutes", hash: ownText(HISTORY), values: ["4", "3", "1", "2"] },
+  { name: "six partitions, two minutes", hash: ownText(LARGE), values: ["4", "5", "1", "2"] },
 ];
-/** Each page moves to all values twice: a position is new in the first pass, and visited in the second. */
-const PAGES = 5;
-const PASSES = ["new", "visited"] as const;
+const DISTANT = "1";
+const PAGES = 4;
+/** The time for which a user looks at a result before the next step. */
+const IDLE_MS = 900;
+const COLUMNS = {
+  neighbour: "a neighbouring position",
+  distant: "a distant position",
+  visited: "a visited position",
+  drag: "a drag through four positions",
+  pause: "the longest pause while idle",
+};
+type Times = Record<keyof typeof COLUMNS, number[]>;
 
 const move = (page: Page, value: string) => page.getByTestId("rf").evaluate(async (input: HTMLInputElement, value) => {
   // A browser delivers the moves of a drag at the start of a frame.
@@ -44,14 +53,44 @@ const move = (page: Page, value: string) => page.getByTestId("rf").evaluate(asyn
   return performance.now() - start;
 }, value);
 
+/** Waits, and returns the longest time for which the page did not respond meanwhile. */
+const idle = (page: Page) => page.evaluate(async (duration) => {
+  const end = performance.now() + duration;
+  let longest = 0;
+  while (performance.now() < end) {
+    const start = performance.now();
+    await new Promise((wake) => setTimeout(wake));
+    longest = Math.max(longest, performance.now() - start);
+  }
+  return longest;
+}, IDLE_MS);
+
 async function open(host: Host, hash: string): Promise<Page> {
   const page = await browser.newPage({ viewport: { width: 1366, height: 768 }, reducedMotion: "reduce" });
   await page.goto(`${host.url}index.html?lang=en#${hash}`);
   // To 15 s: the timeline has four steps per second.
   await page.getByTestId("scrubber").fill("60");
-  // Lets the worker finish the table of failures.
-  await page.waitForTimeout(500);
   return page;
+}
+
+async function measureSteps(page: Page, values: string[], times: Times): Promise<void> {
+  const pauses = [];
+  for (const value of values) {
+    pauses.push(await idle(page));
+    times[value === DISTANT ? "distant" : "neighbour"].push(await move(page, value));
+  }
+  times.pause.push(Math.max(...pauses));
+  for (const value of values) {
+    await page.waitForTimeout(150);
+    times.visited.push(await move(page, value));
+  }
+}
+
+async function measureDrag(page: Page, values: string[], times: Times): Promise<void> {
+  await idle(page);
+  let total = 0;
+  for (const value of values) total += await move(page, value);
+  times.drag.push(total);
 }
 
 const median = (times: number[]) => times.sort((a, b) => a - b)[Math.floor(times.length / 2)];
@@ -60,25 +99,23 @@ const [oldDist, newDist, pattern = ""] = process.argv.slice(2);
 if (!newDist) throw new Error("usage: slider.ts OLD_DIST NEW_DIST [PATTERN]");
 const hosts = await Promise.all([oldDist, newDist].map((dist) => Host.start(resolve(process.env.INIT_CWD ?? ".", dist))));
 const browser = await launch();
-console.log("| run | a new position | a visited position |\n|---|--:|--:|");
+const columns = Object.keys(COLUMNS) as (keyof Times)[];
+console.log(`| run | ${Object.values(COLUMNS).join(" | ")} |\n|---|${"--:|".repeat(columns.length)}`);
 for (const { name, hash, values } of RUNS) {
   if (!new RegExp(pattern).test(name)) continue;
-  const sites = hosts.map((host) => ({ host, new: [] as number[], visited: [] as number[] }));
+  const sites = hosts.map((host) => ({ host, times: { neighbour: [], distant: [], visited: [], drag: [], pause: [] } }));
   for (let count = 0; count < PAGES; count += 1) {
-    for (const site of sites) {
-      const page = await open(site.host, hash);
-      for (const pass of PASSES) {
-        for (const value of values) {
-          site[pass].push(await move(page, value));
-          await page.waitForTimeout(150);
-        }
+    for (const measure of [measureSteps, measureDrag]) {
+      for (const { host, times } of sites) {
+        const page = await open(host, hash);
+        await measure(page, values, times);
+        await page.close();
       }
-      await page.close();
     }
   }
-  const cells = PASSES.map((pass) => {
-    const [old, now] = sites.map((site) => median(site[pass]));
-    return `${old.toFixed(1)} → ${now.toFixed(1)} ms (${(now / old).toFixed(2)}×)`;
+  const cells = columns.map((column) => {
+    const [old, now] = sites.map(({ times }) => median(times[column]));
+    return `${old.toFixed(0)} → ${now.toFixed(0)} ms (${(now / old).toFixed(2)}×)`;
   });
   console.log(`| ${name} | ${cells.join(" | ")} |`);
 }

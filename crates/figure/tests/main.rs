@@ -5,6 +5,7 @@ mod controls;
 mod copies;
 mod diagrams;
 mod library;
+mod marks;
 mod moments;
 mod producer;
 mod sequence;

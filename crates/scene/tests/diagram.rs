@@ -195,7 +195,7 @@ fn labels_and_buttons_keep_apart_at_every_size() {
                     });
                     assert!(
                         buttons.count() == 2 * usize::from(brokers)
-                            || height < 140 + 26 * i32::from(brokers),
+                            || height < 166 + 26 * i32::from(brokers),
                         "{place}"
                     );
                 }

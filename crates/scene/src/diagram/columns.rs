@@ -223,8 +223,9 @@ impl Columns {
 
 fn has_names_beside(diagram: &Diagram<'_>) -> bool {
     let subject = &diagram.subject;
+    // Buttons leave a narrow card no room for both a name and a log, so there the consumer's name hides its oldest marks.
     diagram.is_collapsed()
-        || subject.consumer
+        || subject.consumer && !diagram.is_interactive
         || !subject.focus.notes.is_empty()
         || diagram.groups().next().is_some()
 }

@@ -27,6 +27,9 @@ pub(super) const OFFSETS_ROW: i32 = 23;
 pub(super) const TWO_LINES: i32 = 2 * LINE + 3;
 /// The height of the marks in a lane that has its name above them.
 const MARKS_BELOW: i32 = 24;
+/// With less room than this left of the log, a lane's name takes the place of its first marks.
+const NAME_MIN: i32 = 24;
+const NAME_OVER_LOG: i32 = 96;
 
 /// A row below the logs.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -194,7 +197,8 @@ fn lane(canvas: &mut Canvas<'_>, row: Row, card: Box4) -> Vec<Shape> {
     } else {
         let h = (area.h - 4).min(28);
         let start = columns.partitions.first().map_or(area.right(), |column| column.area.x);
-        (Box4 { w: start - area.x, ..area }, Box4 { y: area.centre().1 - h / 2, h, ..area })
+        let w = if start < area.x + NAME_MIN { NAME_OVER_LOG } else { start - area.x };
+        (Box4 { w, ..area }, Box4 { y: area.centre().1 - h / 2, h, x: area.x + w, w: area.w - w })
     };
     if let Some(node) = node.filter(|_| diagram.is_interactive) {
         shapes.extend(buttons(canvas, node, status.is_up, area, &mut head));
@@ -212,7 +216,7 @@ fn lane(canvas: &mut Canvas<'_>, row: Row, card: Box4) -> Vec<Shape> {
         let own = marks.iter().filter(|mark| mark.partition == column.partition);
         let tiles = own.filter_map(|mark| {
             let place = Box4 { y: body.y + 1, h: body.h - 2, ..column.cell(mark.offset)? };
-            Some(tiles::of(mark, place))
+            (body.x <= place.x).then(|| tiles::of(mark, place))
         });
         shapes.push(Shape::group(column.partition.into(), class([]), (0, 0), tiles.collect()));
     }
@@ -286,7 +290,7 @@ fn first_note(
     body: Box4,
 ) -> Option<Shape> {
     let ends = marks.iter().filter_map(|mark| Some(column.cell(mark.offset)?.right()));
-    let x = ends.max().map_or(column.log.x + 3, |end| end + 8);
+    let x = ends.max().map_or(column.log.x + 3, |end| end + 8).max(body.x);
     notes.iter().find_map(|(wordings, tone)| {
         let line = Line::first(wordings, Style::Note, column.log.right() - x)?;
         Some(line.tone(*tone).at(x, body.centre().1))

@@ -113,9 +113,8 @@ impl Heights {
             && (lanes > 0 || heights.has_broker_lines);
         let is_full = !is_crowded && room.take(full_producer - least_producer);
         heights.producer = if is_full { full_producer } else { least_producer };
-        room.needed += if diagram.is_touch { 0 } else { 4 * rows };
-        heights.has_axis =
-            !diagram.is_map && !diagram.is_compact && room.take(LINE) || diagram.is_detailed;
+        room.needed += if diagram.is_touch || diagram.is_detailed { 0 } else { 4 * rows };
+        heights.has_axis = !diagram.is_map && !diagram.is_compact && room.take(LINE);
         room.needed = rows * comfortable_row(diagram, least);
         heights.has_footer = heights.has_footer || !diagram.is_compact && room.take(FOOTER);
 
