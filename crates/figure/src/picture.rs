@@ -164,6 +164,10 @@ fn subject(takes: &[Take]) -> Subject {
     let runs = Vec::from_iter(takes.iter().map(Take::timeline));
     let question = takes.iter().find_map(|take| take.storyboard.result()?.cause.question());
     subject.focus = focus::of(&runs, question);
+    // The engine's captions name single brokers.
+    if takes.iter().any(Take::has_engine_captions) {
+        subject.focus.replicas = Replicas::Each;
+    }
     if subject.focus.replicas == Replicas::Collapsed {
         subject.added.lso |= subject.focus.notes.contains(&RecordNote::Transaction);
     }

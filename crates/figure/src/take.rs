@@ -244,7 +244,7 @@ impl Take {
                 Fact::HighWatermarkMoved {
                     cause: HighWatermarkCause::FollowerResponse { .. },
                     ..
-                } => self.has_replica_details,
+                } => self.has_replica_details && !is_collapsed,
                 _ => true,
             });
             beats.step(position, &Vec::from_iter(shown), || self.timeline().state_at(position));

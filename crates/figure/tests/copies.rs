@@ -69,5 +69,6 @@ fn records_that_a_failover_repeats_come_before_the_latest_ones() {
         produce b x20\nuntil target position = 22\nuntil quiet\nsay en \"Done.\"\nsay ko \"끝.\"";
     let figure = Figure::new(Scenario::parse(script).unwrap().into(), Settings::NONE);
     let svg = picture(&figure, figure.take().unwrap().scenes().len() - 1);
-    assert_eq!(svg.matches("×2<").count(), 2, "{svg}");
+    // The legend has one more.
+    assert_eq!(svg.matches("×2<").count(), 2 + 1, "{svg}");
 }

@@ -106,7 +106,8 @@ fn every_scene_is_readable_with_five_replicas() {
 
 #[test]
 fn a_partition_has_a_heading_even_if_the_first_broker_has_no_replica_of_it() {
-    let figure = open("partition-expansion", Some(1));
+    let mut figure = open("partition-expansion", Some(1));
+    figure.toggle_replicas();
     let take = figure.take().expect("it plays");
     let snapshot = take.snapshot(take.scenes().len() - 1, usize::MAX);
     let drawing = take.diagram(&snapshot, PictureSize { width: 768, height: 258 }, Lang::En).draw();

@@ -169,9 +169,8 @@ fn every_number_and_record_can_be_asked_about() {
             let svg = {
                 figure.picture((scene, take.scenes()[scene].beats.len() - 1), WIDE, false, Lang::En)
             };
-            // The logs can be empty, at the start or after a loss, while the producer has records.
-            let has_record =
-                svg.matches("class=\"d-tile").count() > svg.matches("d-slide producer").count();
+            // The logs can be empty, at the start or after a loss, while the clients' lanes have records.
+            let has_record = svg.contains("<g class=\"c");
             assert!(!has_record || svg.contains("data-mark=\""), "{slug}, scene {scene}");
             for mark in svg.split("data-mark=\"").skip(1).filter_map(|rest| rest.split('"').next())
             {

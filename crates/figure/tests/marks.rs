@@ -101,7 +101,9 @@ fn missing_records(caption: &str, snapshot: &SceneSnapshot, drawing: &Drawing) -
 fn faults(take: &Take, scene: usize) -> Vec<String> {
     let snapshot = take.snapshot(scene, usize::MAX);
     let mut faults = Vec::new();
-    for (size, lang) in [PHONE, COLUMN].into_iter().flat_map(|size| Lang::ALL.map(|lang| (size, lang))) {
+    for (size, lang) in
+        [PHONE, COLUMN].into_iter().flat_map(|size| Lang::ALL.map(|lang| (size, lang)))
+    {
         let diagram = take.diagram(&snapshot, size, lang).highlight(take.asked(scene, lang));
         let drawing = diagram.draw();
         let found = [

@@ -16,6 +16,7 @@ use highwater_scene::focus::{Focus, RecordNote, Replicas, Requests};
 use crate::cause::Question;
 use crate::moments::script::has_authored_moments;
 pub use captions::Captions;
+pub(crate) use timeouts::last_expired;
 
 /// The focus that these runs share. `question` is that of their cause.
 #[must_use]

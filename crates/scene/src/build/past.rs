@@ -4,6 +4,7 @@ mod exchanges;
 mod panels;
 
 use highwater_engine::event::{Event, Fact};
+use highwater_engine::timeouts::RunningTimeout;
 use highwater_engine::{Cluster, EventId, PartitionId};
 use highwater_protocol::control::PreviousShutdown;
 use highwater_protocol::{BrokerId, BrokerSet};
@@ -94,6 +95,16 @@ impl SceneSnapshot {
         self.has_missed_restart =
             past.recent.iter().any(|fact| matches!(fact, Fact::RestartUnnoticed { .. }));
         self.panels.extend(panels::of(cluster, focus, &past));
+        self
+    }
+
+    /// Shows another timeout if none is running.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn or_timeout(mut self, other: impl FnOnce() -> Option<RunningTimeout>) -> SceneSnapshot {
+        if self.timeouts.is_empty() {
+            self.timeouts.extend(other());
+        }
         self
     }
 

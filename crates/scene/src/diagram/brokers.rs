@@ -150,6 +150,8 @@ fn status(diagram: &Diagram<'_>, broker: &BrokerView) -> Vec<String> {
         _ if broker.process != ProcessView::Running => notes.insert(0, role),
         _ if diagram.has_several_partitions() || diagram.subject.omitted.leader => {}
         RoleView::Follower(_) | RoleView::Leader if diagram.is_compact => notes.push(role),
+        // It has not learned of the election yet.
+        RoleView::Follower(None) if diagram.scene.leader(lane.partition).is_some() => {}
         RoleView::Follower(Some(leader))
             if diagram.scene.broker(leader).is_some_and(|it| it.process.is_down()) =>
         {
@@ -186,6 +188,9 @@ fn status_wordings(diagram: &Diagram<'_>, broker: &BrokerView) -> Vec<String> {
     // In a compact diagram the role comes last, and stays if the notes before it have no room.
     if diagram.is_compact && broker.process == ProcessView::Running {
         status.extend(notes.last().cloned());
+    }
+    if diagram.has_unclean_shutdown(broker.id) {
+        status.push(marks::unclean_shutdown_short(diagram.locale.lang));
     }
     let rack = super::hosts::rack(diagram, Node::Broker(BrokerId(broker.id)));
     if let Some(name) = rack.filter(|_| super::racks::regions(diagram).is_empty()) {

@@ -1,6 +1,6 @@
 //! A replica's entries in its broker's checkpoint files, at the bottom of the card.
 
-use highwater_phrase::picture;
+use highwater_phrase::{Label, picture};
 
 use super::canvas::{Canvas, rect};
 use super::columns::Column;
@@ -14,8 +14,8 @@ use crate::model::LaneView;
 const ENTRY_MARGIN: i32 = 10;
 
 struct File {
-    /// The name on disk, and a shorter one.
-    names: [String; 2],
+    /// The name on disk, and shorter ones.
+    names: [String; 3],
     /// Each entry with the colour of its epoch.
     entries: Vec<(String, Style)>,
 }
@@ -43,7 +43,11 @@ fn files(diagram: &Diagram<'_>, added: Added, lane: &LaneView) -> Vec<File> {
                 .collect(),
         };
         files.push(File {
-            names: ["leader-epoch-checkpoint".to_owned(), picture::epoch_file(lang)],
+            names: [
+                "leader-epoch-checkpoint".to_owned(),
+                picture::epoch_file(lang),
+                Label::Epoch.text(lang).to_lowercase(),
+            ],
             entries,
         });
     }
@@ -55,7 +59,11 @@ fn files(diagram: &Diagram<'_>, added: Added, lane: &LaneView) -> Vec<File> {
             Some((offset, (topic, partition))) => format!("{topic} {partition} {offset}"),
             None => picture::no_entry(lang),
         };
-        let names = ["replication-offset-checkpoint".to_owned(), picture::watermark_file(lang)];
+        let names = [
+            "replication-offset-checkpoint".to_owned(),
+            picture::watermark_file(lang),
+            "HW".to_owned(),
+        ];
         files.push(File { names, entries: vec![(entry, Style::None)] });
     }
     files
@@ -64,7 +72,7 @@ fn files(diagram: &Diagram<'_>, added: Added, lane: &LaneView) -> Vec<File> {
 pub(super) fn describe(diagram: &Diagram<'_>) -> Vec<String> {
     let mut sentences = Vec::new();
     for lane in diagram.scene.brokers.iter().flat_map(|broker| &broker.lanes) {
-        for File { names: [name, _], entries } in files(diagram, diagram.added(), lane) {
+        for File { names: [name, ..], entries } in files(diagram, diagram.added(), lane) {
             let entries = Vec::from_iter(entries.into_iter().map(|(text, _)| text)).join(", ");
             sentences.push(format!(
                 "{}, {}, {name}: {entries}",
@@ -90,8 +98,8 @@ pub(super) fn draw(canvas: &mut Canvas<'_>, lane: &LaneView, column: &Column) ->
             .replicas(lane.partition)
             .map(|other| files(diagram, added, other)[index].entries_width())
             .max();
-        let name = Line::first(&file.names[..1], Style::Note, row.w - longest.unwrap_or(0))
-            .or_else(|| Line::first(&file.names[1..], Style::Note, row.w));
+        let name = Line::first(&file.names, Style::Note, row.w - longest.unwrap_or(0))
+            .or_else(|| Line::first(&file.names[2..], Style::Note, row.w));
         let room = name.as_ref().map_or(0, |name| row.w - name.width());
         // The oldest entries make room for the newest.
         while room < file.entries_width() && file.entries.len() > 2 {

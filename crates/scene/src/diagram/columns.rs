@@ -246,20 +246,21 @@ fn aligned_body(diagram: &Diagram<'_>, card: Box4) -> Box4 {
 fn label_width(diagram: &Diagram<'_>, room: Box4, count: i32) -> i32 {
     let last = diagram.scene.brokers.last().map_or(0, |broker| broker.id);
     let name = text_width(&diagram.locale.broker(last), Style::Strong);
+    let has_group = diagram.groups().next().is_some();
     match room.w {
         _ if diagram.is_detailed => 132,
         w if diagram.is_map => {
             (w - count * (TARGET + 2)).clamp(name + 18, 124).min(w - count * map::COLUMN_MIN)
         }
         // A consumer's name is longer than a broker's, and its status says more.
-        w if diagram.groups().next().is_some() && count > 1 => (w - count * 76).clamp(84, 140),
-        w if diagram.groups().next().is_some() && !diagram.is_compact && w < 440 => {
-            (w / 3).clamp(84, 122)
-        }
+        w if has_group && count > 1 => (w - count * 76).clamp(84, 140),
+        w if has_group && !diagram.is_compact && w < 440 => (w / 3).clamp(84, 122),
         w if w - name < (count * 52).max(130) => 32,
-        ..380 if count > 1 => name + 2,
-        _ if count > 1 => name + 20,
+        _ if count > 1 && diagram.subject.consumer => name + 26,
+        ..380 if count > 1 && diagram.is_interactive => name + 2,
+        _ if count > 1 => name + 18,
         _ if diagram.is_compact && room.h < 2 * LINE => 144,
+        ..340 if diagram.subject.consumer && !diagram.is_interactive => name + CROWN + 14,
         ..340 => name + CROWN + 4,
         // There is room to say whom a follower fetches from.
         440.. if diagram.is_interactive && !diagram.is_compact => 164,

@@ -105,15 +105,23 @@ fn footer(canvas: &Canvas<'_>) -> Vec<Shape> {
         shapes.push(line.at(x + 16, y));
         x += width + 26;
     }
+    if super::records::has_deletion_sign(canvas)
+        && let Some(line) =
+            Line::first(&[format!("– {}", Term::Deleted.text(lang))], Style::Note, area.right() - x)
+    {
+        let width = line.width();
+        shapes.push(line.at(x, y));
+        x += width + 12;
+    }
     let work = diagram.work_marks();
-    let sample = Box4 { x: 0, y: -8, w: 22, h: 16 };
+    let sample = Box4 { x: 0, y: 0, w: 22, h: 16 };
     for (key, (sign, text)) in (0..).zip(super::lanes::legend(&work, sample, lang)) {
         let Some(line) = Line::first(&[text], Style::Note, area.right() - x - sample.w - 4) else {
             break;
         };
         let width = line.width();
         shapes.extend([
-            Shape::group(key, class([]), (x, y + 1), sign),
+            Shape::group(key, class([]), (x, y - 7), sign),
             line.at(x + sample.w + 4, y + 1),
         ]);
         x += sample.w + width + 14;

@@ -199,7 +199,8 @@ fn partition_names(canvas: &mut Canvas<'_>) -> Vec<Shape> {
     for (partition, column) in diagram.scene.partitions.iter().zip(&canvas.columns.partitions) {
         let (x, room) = (column.area.x + 2, column.area.w - 2);
         let names = [partition.name.to_string(), short_name(diagram, partition)];
-        if let Some(name) = Line::fit(&names, Style::Strong, room) {
+        let name = Line::first(&names, Style::Strong, room);
+        if let Some(name) = name.or_else(|| Line::fit(&names, Style::Note, room)) {
             let target = Box4 { y: top, h: diagram.target_size().max(2 * LINE), ..column.area };
             shapes.extend(name_button(canvas, partition, name, (x, y), target));
         }

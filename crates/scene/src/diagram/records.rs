@@ -9,7 +9,7 @@ use highwater_phrase::picture::Term;
 use super::canvas::{Canvas, class, cross, rect, when};
 use super::columns::Column;
 use super::target::TargetKind;
-use super::text::Line;
+use super::text::{Line, text_width};
 use super::{Diagram, details, notes};
 use crate::draw::trace::trace;
 use crate::draw::{Shape, Style, pattern};
@@ -144,6 +144,22 @@ pub(super) fn log(
     shapes
 }
 
+/// Whether a deleted record is drawn as a dash, because its column is too narrow for the word.
+pub(super) fn has_deletion_sign(canvas: &Canvas<'_>) -> bool {
+    let diagram = canvas.diagram;
+    let word = text_width(&Term::Deleted.text(diagram.locale.lang), Style::Note);
+    let mut narrow =
+        canvas.columns.partitions.iter().filter(|column| column.window.cell_width() < word);
+    narrow.any(|column| {
+        let Some(lane) = diagram.scene.leader(column.partition) else { return false };
+        column.window.offsets().any(|offset| {
+            lane.cells.iter().all(|cell| cell.offset != offset)
+                && is_deleted(diagram, lane, offset)
+                && !diagram.is_remote(lane.partition, offset)
+        })
+    })
+}
+
 /// Whether retention or compaction removed the record at an offset that has no cell.
 fn is_deleted(diagram: &Diagram<'_>, lane: &LaneView, offset: u32) -> bool {
     // A scene has cells for only some of the records, and elsewhere a missing one proves nothing.
@@ -230,7 +246,15 @@ pub(super) fn name(label: &str, own: Box4, state: Style) -> Option<Shape> {
     let name = match label.strip_prefix('#') {
         // The first letters of a label say nothing about the record.
         Some(letters) => Line::first(&[label, letters], Style::Strong, own.w + 3),
-        None => Line::fit(&[label], Style::Strong, own.w),
+        None => Line::fit(&[label, short_name(label)], Style::Strong, own.w),
     };
     name.map(|line| line.tone(state).centred(own.centre()))
+}
+
+/// The part of a record's name that a narrow tile keeps: a label's letters, or the end that a transaction's marker stands for.
+pub(super) fn short_name(name: &str) -> &str {
+    match name.rsplit_once('-') {
+        Some((_, end @ ("abort" | "commit"))) => end,
+        _ => name.trim_start_matches('#'),
+    }
 }

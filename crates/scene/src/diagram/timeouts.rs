@@ -26,12 +26,13 @@ impl<'a> Diagram<'a> {
 fn wordings(diagram: &Diagram<'_>, timeout: &RunningTimeout) -> [String; 3] {
     let RunningTimeout { setting, node, elapsed, limit, .. } = *timeout;
     let lang = diagram.locale.lang;
-    let time = if elapsed / 1_000 > limit / 1_000 {
-        marks::timeout_over(lang)
-    } else if limit.is_multiple_of(1_000) {
-        marks::timeout_seconds(lang, elapsed / 1_000, limit / 1_000)
-    } else {
-        marks::timeout_millis(lang, elapsed, limit)
+    let time = match (elapsed > limit, limit.is_multiple_of(1_000)) {
+        (true, true) => {
+            format!("{} {}", marks::seconds(lang, limit / 1_000), marks::timeout_over(lang))
+        }
+        (true, false) => marks::timeout_over(lang),
+        (false, true) => marks::timeout_seconds(lang, elapsed / 1_000, limit / 1_000),
+        (false, false) => marks::timeout_millis(lang, elapsed, limit),
     };
     let owner = diagram.locale.heading(node);
     [

@@ -191,7 +191,7 @@ fn least_cell_width(diagram: &Diagram<'_>, lanes: &[&LaneView], log: Box4) -> i3
     let cells = lanes.iter().flat_map(|lane| &lane.cells);
     // A label can lose its `#`, so that the columns stay when labels get a second letter.
     let name = cells
-        .map(|cell| text_width(cell.name.trim_start_matches('#'), Style::Strong))
+        .map(|cell| text_width(super::records::short_name(&cell.name), Style::Strong))
         .max()
         .unwrap_or(0);
     let name = name.max(super::notes::column_width(diagram) - GAP);

@@ -1,8 +1,10 @@
 //! Chooses the timeouts that a picture shows while they run.
 
+use std::ops::RangeInclusive;
+
 use highwater_engine::Fact;
 use highwater_engine::event::IsrChangedBy;
-use highwater_engine::timeouts::Timeout;
+use highwater_engine::timeouts::{RunningTimeout, Timeout};
 use highwater_engine::transactions::TransactionEnd;
 use highwater_protocol::ErrorCode;
 use highwater_protocol::group::MemberGone;
@@ -38,6 +40,25 @@ pub(super) fn of_script(runs: &[&Timeline]) -> Vec<Timeout> {
             || run.captions().any(|caption| is_running(caption.position))
     };
     if timeouts.is_empty() || runs.iter().any(is_seen) { timeouts } else { Vec::new() }
+}
+
+/// The last of these timeouts that expired between two positions of a run.
+pub(crate) fn last_expired(
+    run: &Timeline,
+    timeouts: &[Timeout],
+    positions: RangeInclusive<usize>,
+) -> Option<RunningTimeout> {
+    positions.rev().find_map(|position| {
+        let kinds = run.events_at(position).iter().flat_map(|event| expired(&event.fact));
+        kinds.filter(|kind| timeouts.contains(kind)).find_map(|kind| {
+            // The same event can have another cause, as when a producer aborts its own transaction.
+            let before = run.state_at(position - 1);
+            let step = run.time_at(position) - run.time_at(position - 1);
+            let mut running = before.running_timeouts(*kind).into_iter();
+            let over = running.find(|timeout| timeout.limit <= timeout.elapsed + step)?;
+            Some(RunningTimeout { elapsed: over.limit + 1, ..over })
+        })
+    })
 }
 
 /// The timeouts whose end an event can be.

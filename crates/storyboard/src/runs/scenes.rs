@@ -8,6 +8,7 @@ use highwater_scene::diagram::Subject;
 use highwater_scene::focus::{Focus, RecordNote};
 
 use super::{Storyboard, Which, recent_events};
+use crate::focus::last_expired;
 use crate::moments::{Moment, MomentKind};
 
 /// A run at a position, as a picture sees it.
@@ -36,9 +37,14 @@ impl View<'_> {
         let mut later = self.since + 1..=self.position;
         let first = later.find_map(|position| run.events_at(position).first());
         let mut events = run.events_before(end).rev();
-        scene
-            .with_past(state, self.focus, &mut events, first.map_or(end, |event| event.id))
-            .in_pair(&run.clusters_at(self.position), run.shown())
+        let mut scene =
+            scene.with_past(state, self.focus, &mut events, first.map_or(end, |event| event.id));
+        // A live run is seen while its timeouts run. A script's next caption can come after their end.
+        if !run.is_live() {
+            let positions = self.since + 1..=self.position;
+            scene = scene.or_timeout(|| last_expired(run, &self.focus.timeouts, positions));
+        }
+        scene.in_pair(&run.clusters_at(self.position), run.shown())
     }
 }
 

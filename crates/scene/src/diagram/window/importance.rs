@@ -6,6 +6,7 @@ use std::collections::BTreeSet;
 use crate::build::TAIL;
 use crate::diagram::Diagram;
 use crate::model::{Fate, GroupLane, LaneView, PartitionView, RoleView, WorkView};
+use crate::records::TransactionState::Aborted;
 
 /// A lost record stays in a moving window until the log has grown by so many records.
 const LOSS_KEPT: u32 = 100;
@@ -41,6 +42,8 @@ pub(super) fn by_importance(
     wanted.extend(first.zip(anchor).into_iter().flat_map(|(first, anchor)| (first..anchor).rev()));
     wanted.extend(ends.iter().map(|end| end.saturating_sub(1)));
     wanted.extend(lost.first());
+    let aborted = cells().filter(|cell| diagram.transaction(&cell.name) == Some(Aborted));
+    wanted.extend(descending(aborted.map(|cell| cell.offset)).first().filter(|_| !is_following));
     if !diagram.copies().is_empty() {
         wanted.extend(skipped_and_repeated(diagram, partition, 1));
     }
