@@ -55,6 +55,10 @@ pub enum ApplicationLabel {
     #[doc(hidden)]
     Effects,
     #[doc(hidden)]
+    StopIf,
+    #[doc(hidden)]
+    ConditionMet(String),
+    #[doc(hidden)]
     NotInLog(String),
     #[doc(hidden)]
     OutOfOrder(String),
@@ -72,6 +76,8 @@ impl ApplicationLabel {
             Self::DeadLetters => marks::dead_letters(lang),
             Self::AfterFailures(name, 1) => name.clone(),
             Self::AfterFailures(name, count) => marks::after_failures(lang, name, count),
+            Self::StopIf => marks::stop_if(lang),
+            Self::ConditionMet(condition) => marks::condition_met(lang, condition),
             Self::Effects => marks::effects(lang),
             Self::NotInLog(name) => marks::not_in_log(lang, name),
             Self::OutOfOrder(name) => marks::out_of_order(lang, name),

@@ -27,6 +27,15 @@ pub enum WriteState {
     Unknown,
 }
 
+impl BatchState {
+    pub(crate) fn error(self) -> Option<&'static str> {
+        match self {
+            BatchState::Refused(name) | BatchState::Unknown(name) => Some(name),
+            BatchState::Pending | BatchState::Acked | BatchState::Lost => None,
+        }
+    }
+}
+
 impl WriteState {
     /// Whether the producer still has the record.
     pub(crate) fn is_held(self) -> bool {
@@ -63,6 +72,11 @@ pub struct WriteView {
     pub is_resent: bool,
     /// Whether the record is lost, which the producer never learns.
     pub is_lost: bool,
+    /// Whether its batch was committed, or has several records, of which the high watermark can have passed some.
+    pub may_have_been_read: bool,
+    pub acks: Acks,
+    /// The name of the error with which the producer has given up.
+    pub error: Option<&'static str>,
 }
 
 /// The producer's records that a picture can need.
@@ -96,6 +110,9 @@ impl Writes {
                 state: WriteState::of_batch(batch.state, batch.acks),
                 is_resent: false,
                 is_lost: batch.state == BatchState::Lost,
+                may_have_been_read: true,
+                acks: batch.acks,
+                error: batch.state.error(),
             }
         });
         let pending = batches.iter().filter(|batch| batch.state == BatchState::Pending);

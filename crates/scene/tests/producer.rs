@@ -97,7 +97,7 @@ fn a_lost_record_keeps_its_ack_mark() {
     let script = "cut 0 1\ncut 0 2\nproduce m acks=1\nwait 1s\nstop 0 crash\nwait 20s";
     let drawing = draw(script, "m", Lang::En);
     assert_eq!(marked_tones(&drawing), [Style::Lost, Style::Healthy]);
-    assert_eq!(lane(&drawing), ["Producer", "m acked ✓", "m", "m lost"]);
+    assert_eq!(lane(&drawing), ["Producer", "m acked ✓", "m", "unaware of the loss"]);
 }
 
 #[test]

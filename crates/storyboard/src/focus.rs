@@ -104,6 +104,7 @@ fn of_script(runs: &[&Timeline]) -> Focus {
             && has(&is_election_outside_isr)
             && captions.name(&["elect", "elr", "선출"]),
         metadata_logs: has(&|fact| matches!(fact, Fact::ControllerElected { .. }))
+            && runs.iter().all(|run| !run.last().kafka().uses_zookeeper())
             && captions.name(&["metadata", "메타데이터"]),
         ..Focus::default()
     }

@@ -9,6 +9,7 @@ use highwater_phrase::application::ApplicationLabel as Label;
 use highwater_phrase::caption;
 use highwater_protocol::RecordId;
 use highwater_protocol::quorum::is_majority;
+use highwater_protocol::retention::CleanupPolicy;
 use highwater_protocol::sorting::SharedSort;
 
 use super::{Extent, View, group, record_name, tail};
@@ -299,7 +300,9 @@ fn retention_panels(cluster: &Cluster) -> impl Iterator<Item = ApplicationPanel>
         let retention = topic.retention.0;
         let time = retention.time.map(|ms| plain(format!("retention.ms={}", ms.cast_signed())));
         let size = retention.size.map(|count| plain(format!("retention.records={count}")));
-        let chips: Vec<_> = time.into_iter().chain(size).collect();
+        let is_both = retention.policy == CleanupPolicy::CompactAndDelete;
+        let policy = is_both.then(|| plain("compact,delete".to_owned()));
+        let chips: Vec<_> = time.into_iter().chain(size).chain(policy).collect();
         (!chips.is_empty()).then(|| ApplicationPanel {
             owner: None,
             title: Label::Plain(topic.name.to_string()),

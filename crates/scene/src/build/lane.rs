@@ -172,7 +172,10 @@ pub(super) fn committed_ends(cluster: &Cluster) -> SmallMap<u16, u32> {
         let known = cluster.registration(id)?;
         let electable = known.isr.iter().chain(known.elr.iter());
         let replicas = electable.filter_map(|broker| cluster.replica(*broker, id));
-        Some((id.0, replicas.map(|replica| committed_end(cluster, &replica.log).0).max()?))
+        let end = replicas.map(|replica| committed_end(cluster, &replica.log).0).max()?;
+        // A line before the committed records of another replica would say that they were never committed.
+        let mut all = known.replicas.iter().filter_map(|broker| cluster.replica(*broker, id));
+        all.all(|replica| committed_end(cluster, &replica.log).0 <= end).then_some((id.0, end))
     };
     cluster.partitions().filter(|id| cluster.acting_leader(*id).is_none()).filter_map(end).collect()
 }

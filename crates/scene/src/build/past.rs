@@ -108,6 +108,14 @@ impl SceneSnapshot {
         self
     }
 
+    /// Adds a row for a script's stop conditions, each with whether it holds.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn with_stop_conditions(mut self, conditions: Vec<(String, bool)>) -> SceneSnapshot {
+        self.panels.extend(panels::of_stop_conditions(conditions));
+        self
+    }
+
     fn note_elections(&mut self, cluster: &Cluster, past: &Past<'_>) {
         for fact in past.recent.iter().rev() {
             if let Fact::LeaderElected { partition, leader, from, .. } = fact {

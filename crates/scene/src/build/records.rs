@@ -7,6 +7,9 @@ use highwater_engine::transactions::{TransactionEnd, TransactionPart};
 use highwater_engine::{Cluster, PartitionId};
 use highwater_protocol::{BrokerId, Offset, RecordId};
 
+use super::clients::sent;
+use super::lane::is_lost;
+use super::{TAIL, record_name};
 use crate::model::{Cell, Fate, LaneView, Scene};
 use crate::records::{RecordProperties, TransactionState};
 
@@ -42,20 +45,37 @@ pub(super) fn transactions(
     records.filter_map(|(cell, record)| Some((Rc::clone(&cell.name), state(record)?))).collect()
 }
 
-/// The records of the leaders, by partition and offset.
+/// The records of the leaders by partition and offset, with the latest that retention or compaction has deleted.
 pub(super) fn properties(
     cluster: &Cluster,
     scene: &Scene,
 ) -> SmallMap<(u16, u32), RecordProperties> {
+    let properties = |record| RecordProperties {
+        name: record_name(cluster, record),
+        key: cluster.ledger().key_of(record).map(|key| Rc::clone(&key.name)),
+        age: cluster.record_age(record),
+    };
     let mut all = SmallMap::new();
+    for batch in sent(cluster).take(TAIL as usize) {
+        let (Some(append), Some(leader)) =
+            (batch.appends.last(), cluster.acting_leader(batch.partition))
+        else {
+            continue;
+        };
+        for index in 0..batch.count.min(TAIL) {
+            let (offset, record) =
+                (Offset(append.first.0 + index), RecordId(batch.first.0 + index));
+            if offset < leader.log.end()
+                && leader.log.entry(offset).is_none()
+                && !is_lost(cluster, record)
+            {
+                all.insert((batch.partition.0, offset.0), properties(record));
+            }
+        }
+    }
     for lane in scene.partitions.iter().filter_map(|partition| scene.leader(partition.id)) {
         for (cell, record) in present(cluster, lane) {
-            let properties = RecordProperties {
-                name: Rc::clone(&cell.name),
-                key: cluster.ledger().key_of(record).map(|key| Rc::clone(&key.name)),
-                age: cluster.record_age(record),
-            };
-            all.insert((lane.partition, cell.offset), properties);
+            all.insert((lane.partition, cell.offset), properties(record));
         }
     }
     all

@@ -110,6 +110,9 @@ fn view(cluster: &Cluster, record: RecordId) -> Option<WriteView> {
             .unwrap_or_else(|| WriteState::of_batch(batch_state(batch), batch.acks)),
         is_resent: batch.appends.len() > 1,
         is_lost: cluster.is_lost(id, index),
+        may_have_been_read: batch.committed_at.is_some() || batch.count > 1,
+        acks: batch.acks,
+        error: batch_state(batch).error(),
     })
 }
 
@@ -131,8 +134,11 @@ fn retry_state(cluster: &Cluster, id: BatchId) -> Option<WriteState> {
 
 /// The first buffered records, under the names that they will get. With several partitions those are not known yet.
 fn buffered(cluster: &Cluster, scene: &Scene, listed: &[WriteView]) -> Vec<WriteView> {
-    let last = listed.iter().rev().find_map(|write| traffic_number(&write.name));
-    let ([partition], Some(last)) = (&scene.partitions[..], last) else { return Vec::new() };
+    let last =
+        listed.iter().rev().find_map(|write| Some((traffic_number(&write.name)?, write.acks)));
+    let ([partition], Some((last, acks))) = (&scene.partitions[..], last) else {
+        return Vec::new();
+    };
     let write = |index| WriteView {
         id: cluster.ledger().record_count() + index,
         name: record_label(&format!("#{}", last + 1 + index)).into(),
@@ -141,6 +147,9 @@ fn buffered(cluster: &Cluster, scene: &Scene, listed: &[WriteView]) -> Vec<Write
         state: WriteState::Buffered,
         is_resent: false,
         is_lost: false,
+        may_have_been_read: false,
+        acks,
+        error: None,
     };
     (0..cluster.traffic().buffered().min(TAIL)).map(write).collect()
 }

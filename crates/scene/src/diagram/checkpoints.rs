@@ -1,6 +1,6 @@
 //! A replica's entries in its broker's checkpoint files, at the bottom of the card.
 
-use highwater_phrase::{Label, picture};
+use highwater_phrase::{marks, picture};
 
 use super::canvas::{Canvas, rect};
 use super::columns::Column;
@@ -46,7 +46,7 @@ fn files(diagram: &Diagram<'_>, added: Added, lane: &LaneView) -> Vec<File> {
             names: [
                 "leader-epoch-checkpoint".to_owned(),
                 picture::epoch_file(lang),
-                Label::Epoch.text(lang).to_lowercase(),
+                marks::file(lang),
             ],
             entries,
         });
@@ -62,7 +62,7 @@ fn files(diagram: &Diagram<'_>, added: Added, lane: &LaneView) -> Vec<File> {
         let names = [
             "replication-offset-checkpoint".to_owned(),
             picture::watermark_file(lang),
-            "HW".to_owned(),
+            marks::file(lang),
         ];
         files.push(File { names, entries: vec![(entry, Style::None)] });
     }

@@ -104,7 +104,7 @@ fn hw_width(diagram: &Diagram<'_>, name: Box4) -> i32 {
         && diagram.scene.brokers.iter().any(|broker| broker.process.is_down());
     let checkpoint =
         has_checkpoint.then(|| width(&picture::checkpoint(diagram.locale.lang, offset)));
-    checkpoint.filter(|it| it + NAME <= name.w).unwrap_or_else(|| width(&format!("HW {offset}?")))
+    checkpoint.filter(|it| it + NAME <= name.w).unwrap_or_else(|| width(&format!("HW {offset} ›")))
 }
 
 impl Columns {

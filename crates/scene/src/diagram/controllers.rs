@@ -146,7 +146,14 @@ pub(super) fn draw(canvas: &mut Canvas<'_>) {
     let (diagram, frame) = (canvas.diagram, canvas.frame);
     if let Some((quorum, heading)) = frame.node(Node::Controller).zip(frame.quorum_heading) {
         let mut shapes = vec![rect([Style::Quorum], quorum.grown(2), 9)];
-        if let Some((wordings, tone)) = count(diagram) {
+        if let Some((counts, tone)) = count(diagram) {
+            // The controllers' boxes have room only for the log's end, so the heading names that log.
+            let log = (diagram.subject.focus.metadata_logs && tone == Style::Healthy)
+                .then(|| marks::metadata_log(diagram.locale.lang));
+            let with_log = log
+                .iter()
+                .flat_map(|log| counts.iter().map(move |count| format!("{log}: {count}")));
+            let wordings = Vec::from_iter(with_log.chain(counts.clone()));
             let line = Line::first(&wordings, Style::Strong, heading.w);
             shapes.extend(line.map(|line| line.tone(tone).at(heading.x, heading.centre().1 - 1)));
         }

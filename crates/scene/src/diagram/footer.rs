@@ -56,11 +56,17 @@ fn footer(canvas: &Canvas<'_>) -> Vec<Shape> {
     };
     let has_unflushed = diagram.shows_flush()
         && (diagram.is_interactive || lanes().any(|lane| lane.disk < lane.leo));
+    // A power cut leaves the same outline as a truncation.
+    let truncated = if diagram.subject.flush {
+        marks::no_longer_in_log(lang)
+    } else {
+        Term::Truncated.text(lang)
+    };
     let entries = [
         (has_unflushed, Style::Committed, Term::Unflushed.text(lang)),
         (has(Style::Uncommitted), Style::Uncommitted, Label::Uncommitted.text(lang).to_owned()),
         (has(Style::Lost), Style::Lost, Label::LostRecord.text(lang).to_owned()),
-        (has(Style::Truncated), Style::Truncated, Term::Truncated.text(lang)),
+        (has(Style::Truncated), Style::Truncated, truncated),
     ];
     let mut shapes = Vec::new();
     let guide = diagram.scene.partitions.iter().find_map(|partition| partition.guide);

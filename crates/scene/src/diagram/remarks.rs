@@ -91,7 +91,14 @@ impl Diagram<'_> {
             RoleView::Down if partition.leader == Some(lane.broker) && !omitted.leader => {
                 let is_fenced =
                     self.scene.broker(lane.broker).is_some_and(|broker| broker.fenced.is_some());
-                return vec![if is_fenced { Remark::StillLeader } else { Remark::DownUnnoticed }];
+                // Without a majority, no time that passes will change it.
+                let quorum = self.applications.and_then(|snapshot| snapshot.quorum);
+                let is_stuck = quorum.is_some_and(|quorum| quorum.running < quorum.majority);
+                return vec![if is_fenced || is_stuck {
+                    Remark::StillLeader
+                } else {
+                    Remark::DownUnnoticed
+                }];
             }
             _ => {}
         }

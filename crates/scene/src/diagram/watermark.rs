@@ -228,7 +228,7 @@ fn label(
     if let Some(lane) = asked {
         let why = figure::why(diagram.locale.lang, lane.hw);
         wordings.extend(names.iter().map(|name| format!("{name} · {why}")));
-        wordings.extend(names.last().map(|name| format!("{name}?")));
+        wordings.extend(names.last().map(|name| format!("{name} ›")));
     }
     wordings.extend_from_slice(names);
     let line = Line::first(&wordings, Style::Strong, room.w - 6)?;

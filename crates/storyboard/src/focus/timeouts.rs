@@ -2,10 +2,10 @@
 
 use std::ops::RangeInclusive;
 
-use highwater_engine::Fact;
 use highwater_engine::event::IsrChangedBy;
 use highwater_engine::timeouts::{RunningTimeout, Timeout};
 use highwater_engine::transactions::TransactionEnd;
+use highwater_engine::{Fact, Node};
 use highwater_protocol::ErrorCode;
 use highwater_protocol::group::MemberGone;
 use highwater_scenario::Timeline;
@@ -42,13 +42,14 @@ pub(super) fn of_script(runs: &[&Timeline]) -> Vec<Timeout> {
     if timeouts.is_empty() || runs.iter().any(is_seen) { timeouts } else { Vec::new() }
 }
 
-/// The last of these timeouts that expired between two positions of a run.
+/// The last of these timeouts that expired between two positions of a run, unless its node has returned since.
 pub(crate) fn last_expired(
     run: &Timeline,
     timeouts: &[Timeout],
     positions: RangeInclusive<usize>,
 ) -> Option<RunningTimeout> {
-    positions.rev().find_map(|position| {
+    let end = *positions.end();
+    let (position, timeout) = positions.rev().find_map(|position| {
         let kinds = run.events_at(position).iter().flat_map(|event| expired(&event.fact));
         kinds.filter(|kind| timeouts.contains(kind)).find_map(|kind| {
             // The same event can have another cause, as when a producer aborts its own transaction.
@@ -56,9 +57,22 @@ pub(crate) fn last_expired(
             let step = run.time_at(position) - run.time_at(position - 1);
             let mut running = before.running_timeouts(*kind).into_iter();
             let over = running.find(|timeout| timeout.limit <= timeout.elapsed + step)?;
-            Some(RunningTimeout { elapsed: over.limit + 1, ..over })
+            Some((position, RunningTimeout { elapsed: over.limit + 1, ..over }))
         })
-    })
+    })?;
+    let mut later = (position..=end).flat_map(|position| run.events_at(position));
+    (!later.any(|event| is_return(&event.fact, timeout.node))).then_some(timeout)
+}
+
+fn is_return(fact: &Fact, node: Node) -> bool {
+    match (fact, node) {
+        (Fact::Unfenced { broker }, Node::Broker(id)) => *broker == id,
+        (Fact::IsrChanged { from, to, .. }, Node::Broker(id)) => {
+            !from.contains(&id) && to.contains(&id)
+        }
+        (Fact::MemberStarted { member }, Node::Member(id)) => *member == id,
+        _ => false,
+    }
 }
 
 /// The timeouts whose end an event can be.

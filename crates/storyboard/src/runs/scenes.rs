@@ -2,7 +2,8 @@
 
 use highwater_engine::{Cluster, Event, EventId};
 use highwater_protocol::lag::Millis;
-use highwater_scenario::Timeline;
+use highwater_scenario::script::Action;
+use highwater_scenario::{Timeline, judge};
 use highwater_scene::SceneSnapshot;
 use highwater_scene::diagram::Subject;
 use highwater_scene::focus::{Focus, RecordNote};
@@ -44,8 +45,21 @@ impl View<'_> {
             let positions = self.since + 1..=self.position;
             scene = scene.or_timeout(|| last_expired(run, &self.focus.timeouts, positions));
         }
-        scene.in_pair(&run.clusters_at(self.position), run.shown())
+        scene
+            .with_stop_conditions(stop_conditions(run, state))
+            .in_pair(&run.clusters_at(self.position), run.shown())
     }
+}
+
+/// Each `stop if` of a run's script, with whether it holds in a state.
+fn stop_conditions(run: &Timeline, state: &Cluster) -> Vec<(String, bool)> {
+    let conditions = run.executed().iter().filter_map(|done| match &done.action {
+        Action::StopIf(condition) if run.pair().is_none() => Some(condition),
+        _ => None,
+    });
+    let entry =
+        |condition| (run.model().format_condition(condition), judge::holds(state, condition));
+    conditions.map(entry).collect()
 }
 
 impl Storyboard {
@@ -131,6 +145,7 @@ impl Storyboard {
         // Room is kept for the clients in either cluster.
         scene
             .with_past(run.last(), self.focus(), &mut std::iter::empty(), EventId(0))
+            .with_stop_conditions(stop_conditions(run, run.last()))
             .in_pair(run.last_clusters(), run.last_clusters().active_site())
     }
 

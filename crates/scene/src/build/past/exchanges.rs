@@ -41,7 +41,15 @@ pub(super) fn of(
     }
     if requests.commit {
         let members = cluster.members().iter();
-        exchanges.extend(members.filter_map(|member| commit(member.id.consumer, &past.recent)));
+        let commits = members.filter_map(|member| commit(member.id.consumer, &past.recent));
+        // A response can arrive after the next commit has been stored, and would then contradict the group's row.
+        exchanges.extend(commits.filter(|commit| {
+            commit.response != Response::Stored
+                || cluster.groups().any(|group| {
+                    group.committed(partition).map(|offset| Request::Commit(offset.0)).as_ref()
+                        == Some(&commit.request)
+                })
+        }));
     }
     exchanges
 }

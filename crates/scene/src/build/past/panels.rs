@@ -1,4 +1,4 @@
-//! The rows of external effects, metrics and `--describe`.
+//! The rows of external effects, metrics, `--describe` and stop conditions.
 
 use highwater_engine::Cluster;
 use highwater_engine::event::Fact;
@@ -39,6 +39,13 @@ pub(super) fn of(cluster: &Cluster, focus: &Focus, past: &Past<'_>) -> Vec<Appli
     panels
 }
 
+pub(super) fn of_stop_conditions(conditions: Vec<(String, bool)>) -> Option<ApplicationPanel> {
+    let chips = Vec::from_iter(conditions.into_iter().map(|(text, is_met)| {
+        if is_met { (Label::ConditionMet(text), Style::Bad) } else { plain(text) }
+    }));
+    (!chips.is_empty()).then(|| ApplicationPanel::new(Label::StopIf, chips))
+}
+
 /// The records that a group has processed, in the order in which it first did.
 fn effects(cluster: &Cluster, group: GroupStatus<'_>, past: &Past<'_>) -> Vec<Chip> {
     let first_done = |record: RecordId| {
@@ -56,8 +63,8 @@ fn effects(cluster: &Cluster, group: GroupStatus<'_>, past: &Past<'_>) -> Vec<Ch
     };
     let mut records = Vec::from_iter(group.results().events().rev().take(CHIPS_MAX));
     records.reverse();
-    // Elsewhere the order of writing is the order that matters, and a lost record has no offset to go by.
-    if records.iter().any(|record| is_late(*record)) {
+    // A lost record has no offset to go by, so the order of writing stays.
+    if records.iter().all(|record| first_done(*record).is_some()) {
         records.sort_shared_by_key(|record| std::cmp::Reverse(first_done(*record)));
     }
     let chip = |record: RecordId| {

@@ -40,10 +40,10 @@ fn wordings(diagram: &Diagram<'_>, group: usize, partition: &PartitionView) -> V
     } else {
         marks::committed(lang, offset)
     };
-    match lag(diagram, group, partition.id).map(|lag| capacity::lag(lang, lag)) {
-        Some(lag) => vec![format!("{committed} · {lag}"), lag, offset.to_string()],
-        None => vec![committed, offset.to_string()],
-    }
+    let Some(lag) = lag(diagram, group, partition.id) else { return vec![committed] };
+    // The number alone is the lag, as the name of a row with several partitions says.
+    let named = capacity::lag(lang, lag);
+    vec![format!("{committed} · {named}"), named, capacity::amount(lag)]
 }
 
 pub(super) fn describe(diagram: &Diagram<'_>, group: usize) -> Vec<String> {
@@ -68,6 +68,9 @@ pub(super) fn draw(canvas: &Canvas<'_>, group: usize, row: Box4) -> Vec<Shape> {
     let mut names = names(diagram, Row::Offsets(group));
     if diagram.is_map {
         names = vec![marks::group_lag(diagram.locale.lang)];
+    } else if diagram.has_several_partitions() {
+        let lag = marks::group_lag(diagram.locale.lang).to_lowercase();
+        names.splice(..0, Vec::from_iter(names.iter().map(|name| format!("{name} {lag}"))));
     }
     let name = Line::fit(&names, Style::Note, start - row.x - 10);
     let name_end = row.x + 12 + name.as_ref().map_or(0, Line::width);

@@ -115,6 +115,10 @@ impl Status {
             }
             _ => {}
         }
+        if node == Some(Node::Consumer) && !diagram.is_compact {
+            let name = diagram.replaced_before_commit(partition);
+            notes.extend(name.map(|name| (vec![marks::never_readable(lang, name)], Style::None)));
+        }
         // The note stands beside the last mark, so it must not be about an earlier one.
         let last = marks.iter().max_by_key(|mark| mark.offset);
         notes.extend(last.and_then(|mark| {
@@ -123,7 +127,7 @@ impl Status {
                 Work::Failed(_) => Style::Stalled,
                 _ => return None,
             };
-            Some((vec![tiles::meaning(mark, lang)], tone))
+            Some((vec![format!("← {}", tiles::meaning(mark, lang))], tone))
         }));
         if let Some(Node::Member(id)) =
             node.filter(|_| !diagram.is_compact && self.is_up == Some(true))

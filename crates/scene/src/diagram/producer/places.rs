@@ -1,7 +1,9 @@
 //! Which of the producer's records are drawn, and where.
 //!
 //! Records stand in the order of writing. Each is above its offset, or above the log end until it has one, and moves to the
-//! right if an earlier record has that column. Above a ruler of offsets, a record that failed without one stands last.
+//! right if an earlier record has that column. Above a ruler of offsets, they stand in the order of their offsets, and a record
+//! that failed without one, or whose offset another record has taken, stands last.
+//! A figure leaves out a record that would stand above another one.
 
 use highwater_phrase::traffic_number;
 
@@ -34,12 +36,31 @@ pub(super) fn of<'a>(
     if is_counted {
         claims = choose(diagram, writes, column, &edges, count);
     }
-    let latest = count - claims.len()..;
     let place = |index: usize| Box4 { x: edges[index], w: window.cell_width(), ..row };
+    if diagram.offsets.is_some() && !diagram.is_compact {
+        let log_end = window.after(diagram.scene.log_end(column.partition));
+        let is_true = |(write, index): &Claim<'_>| {
+            let own = write.offset.filter(|_| !is_replaced(diagram, write));
+            edges.get(*index).is_some_and(|x| {
+                log_end <= *x || own.and_then(|offset| window.cell_x(offset)) == Some(*x)
+            })
+        };
+        return settle(&claims)
+            .filter(is_true)
+            .map(|(write, index)| (write, place(index)))
+            .collect();
+    }
+    let latest = count - claims.len()..;
     settle(&claims)
         .zip(latest)
         .map(|((write, index), latest)| (write, place(index.min(latest))))
         .collect()
+}
+
+/// Whether the leader has another record at this record's offset.
+pub(super) fn is_replaced(diagram: &Diagram<'_>, write: &WriteView) -> bool {
+    let mut cells = diagram.scene.leader(write.partition).into_iter().flat_map(|lane| &lane.cells);
+    cells.any(|cell| Some(cell.offset) == write.offset && cell.name != write.name)
 }
 
 /// The records for the first `count` columns, in the order of writing.
@@ -55,12 +76,18 @@ fn choose<'a>(
         |write: &WriteView| edges.binary_search(&column.window.cell_x(write.offset?)?).ok();
     let log_end = diagram.scene.log_end(column.partition);
     let order = |write: &WriteView| {
-        (!diagram.is_compact && write.state.has_failed() && write.offset.is_none(), write.id)
+        let has_no_column =
+            write.state.has_failed() && write.offset.is_none() || is_replaced(diagram, write);
+        let offset = write.offset.filter(|_| !has_no_column).unwrap_or(u32::MAX);
+        if diagram.is_compact { (false, 0, write.id) } else { (has_no_column, offset, write.id) }
     };
     let claim = |write: &'a WriteView| {
-        let mut from_here =
-            records().skip_while(|other| other.id < write.id).filter(|_| !order(write).0);
-        let offset = from_here.find_map(|other| other.offset).unwrap_or(log_end);
+        let offset = if diagram.is_compact {
+            records().skip_while(|other| other.id < write.id).find_map(|other| other.offset)
+        } else {
+            write.offset.filter(|_| !order(write).0)
+        };
+        let offset = offset.unwrap_or(log_end);
         let edge = column.window.edge(offset);
         (write, edges.partition_point(|x| *x < edge))
     };

@@ -121,6 +121,14 @@ pub(super) fn more_waiting(diagram: &Diagram<'_>, count: u32) -> Option<Status> 
     })
 }
 
+/// Whether a write's `acks` and its error are named. The playground has a control for the one, and the last error for the other.
+fn shows_write_details(diagram: &Diagram<'_>) -> bool {
+    !(diagram.is_interactive
+        || diagram.is_compact
+        || diagram.is_collapsed()
+        || diagram.subject.omitted.min_isr)
+}
+
 /// What the lane adds where it has room, the most important first.
 pub(super) fn notes(diagram: &Diagram<'_>, writes: &Writes) -> Vec<Status> {
     let (producer, lang) = (&diagram.scene.producer, diagram.locale.lang);
@@ -143,13 +151,18 @@ pub(super) fn notes(diagram: &Diagram<'_>, writes: &Writes) -> Vec<Status> {
         // The note follows the last record, which need not be the lost one.
         let mut lost = writes.records.iter().filter(|write| write.is_lost);
         let wordings = match (lost.next(), lost.next(), producer.lost) {
-            (Some(write), None, 1) => vec![
-                marks::unaware_of(lang, &write.name),
-                format!("{} {}", write.name, Label::LostTag.text(lang)),
-            ],
+            (Some(write), None, 1) if writes.records.len() > 1 => {
+                vec![marks::unaware_of(lang, &write.name)]
+            }
             _ => vec![picture::unaware_of_loss(lang)],
         };
         notes.push(Status { wordings, tone: Style::Bad });
+    }
+    // After a note about a loss, they would seem to belong to the lost record.
+    let write = subject(diagram, writes).filter(|write| notes.is_empty() || write.is_lost);
+    if let Some(write) = write.filter(|_| shows_write_details(diagram)) {
+        notes.extend(write.error.map(|name| Status::new(name.to_owned(), diagram.outage_tone())));
+        notes.push(Status::new(caption::acks(write.acks).to_string(), Style::None));
     }
     if diagram.is_detailed {
         notes.extend(producer.batches.iter().map(|batch| {

@@ -91,10 +91,14 @@ pub(super) fn by_importance(
         None => wanted.extend((1..TAIL).flat_map(|by| [last + by, last.saturating_sub(by)])),
     }
     let known: BTreeSet<u32> = cells().map(|cell| cell.offset).insert_all();
-    // A record that was deleted unread has no cell, and its mark in a lane is the point.
+    // A record that was deleted unread has no cell, and its place in the group's lag is the point.
     let marks = diagram.work_marks();
+    let start = diagram.scene.leader(partition.id).map_or(0, |lane| lane.start);
+    let committed = group_lanes(diagram, partition).filter_map(|lane| lane.committed);
+    let unread = committed.filter(|_| !is_following).flat_map(|offset| (offset..start).take(2));
     let own = marks.iter().filter(|mark| mark.partition == partition.id && !is_following);
-    let known: BTreeSet<u32> = known.into_iter().chain(own.map(|mark| mark.offset)).insert_all();
+    let known: BTreeSet<u32> =
+        known.into_iter().chain(own.map(|mark| mark.offset)).chain(unread).insert_all();
     wanted.retain(|offset| *offset == last || marked.contains(offset) || known.contains(offset));
     // A short log leaves room for the offsets to come.
     let reach = diagram.offsets.map_or(u32::MAX, |span| span.to);
