@@ -8,6 +8,7 @@ mod library;
 mod marks;
 mod moments;
 mod producer;
+mod reasons;
 mod sequence;
 #[path = "../../scene/tests/shapes/mod.rs"]
 mod shapes;

@@ -2,6 +2,7 @@
 
 mod actions;
 mod assessment;
+mod axis;
 mod captions;
 mod caveats;
 mod clusters;

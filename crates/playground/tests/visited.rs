@@ -89,3 +89,32 @@ fn positions_beside_another_run_are_dropped() {
     }
     assert_eq!(first.strong_count(), 0);
 }
+
+#[test]
+fn a_prepared_neighbour_shows_what_a_replay_shows() {
+    let moves = [["rf=4", "rf=5"], ["rf=2", "min=1"], ["min=3", "rf=4"]];
+    for (link, moves) in
+        [DISK_DIES, "two-crashes"].into_iter().flat_map(|link| moves.map(|moves| (link, moves)))
+    {
+        let mut store = open(link, []);
+        for setting in moves {
+            let mut prepared = 0;
+            while store.has_unprepared_neighbour() {
+                store.prepare_neighbour();
+                prepared += 1;
+                assert!(prepared <= 4, "two sliders have at most four neighbours");
+            }
+            assert!(prepared > 0, "{link}: {setting}");
+            store.apply(set(setting));
+        }
+        store.apply(Intent::ToResult);
+        let direct = open(link, [set(moves[0]), set(moves[1]), Intent::ToResult]);
+        let shown = |store: &Store| (pictures(store), result(store), store.link());
+        assert_eq!(shown(&store), shown(&direct), "{link}: {moves:?}");
+    }
+}
+
+#[test]
+fn nothing_is_prepared_after_an_action() {
+    assert!(!open(DISK_DIES, [crash(1)]).has_unprepared_neighbour());
+}

@@ -260,7 +260,7 @@ fn label_width(diagram: &Diagram<'_>, room: Box4, count: i32) -> i32 {
         ..380 if count > 1 && diagram.is_interactive => name + 2,
         _ if count > 1 => name + 18,
         _ if diagram.is_compact && room.h < 2 * LINE => 144,
-        ..340 if diagram.subject.consumer && !diagram.is_interactive => name + CROWN + 14,
+        ..340 if !diagram.is_interactive && !diagram.is_compact => (name + CROWN + 4).max(90),
         ..340 => name + CROWN + 4,
         // There is room to say whom a follower fetches from.
         440.. if diagram.is_interactive && !diagram.is_compact => 164,

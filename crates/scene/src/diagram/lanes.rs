@@ -129,12 +129,19 @@ fn marks_of(diagram: &Diagram<'_>, row: Row) -> Vec<WorkMark> {
 }
 
 pub(super) fn describe(diagram: &Diagram<'_>) -> Vec<String> {
+    // The text has room for what a compact picture leaves out.
+    let diagram = &Diagram { is_compact: false, ..diagram.clone() };
     let mut sentences = Vec::new();
     for row in rows(diagram, usize::MAX) {
         let mut parts = vec![names(diagram, row).swap_remove(0)];
         match row {
             Row::Offsets(index) => parts.extend(offsets::describe(diagram, index)),
-            Row::Consumer(node) => parts.extend(Status::of(diagram, node).texts()),
+            Row::Consumer(node) => {
+                parts.extend(Status::of(diagram, node).texts());
+                let limits =
+                    status::read_limits(diagram).into_iter().filter(|_| node == Node::Consumer);
+                parts.extend(limits.map(|(mut wordings, _)| wordings.swap_remove(0)));
+            }
             Row::Group(_) => {}
         }
         parts.extend(tiles::describe(&marks_of(diagram, row), diagram.locale.lang));

@@ -47,13 +47,10 @@ impl<'a> Diagram<'a> {
     }
 
     /// A record that a leader had appended, and that was replaced although it had never been committed.
-    pub(super) fn replaced_before_commit(&self, partition: u16) -> Option<&'a str> {
+    pub(super) fn replaced_before_commit(&self) -> Option<&'a str> {
         let mut writes = self.applications?.writes.records.iter();
-        let write = writes.rfind(|write| {
-            write.partition == partition
-                && !write.may_have_been_read
-                && places::is_replaced(self, write)
-        })?;
+        let write =
+            writes.rfind(|write| !write.may_have_been_read && places::is_replaced(self, write))?;
         Some(&write.name)
     }
 

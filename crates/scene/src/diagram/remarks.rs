@@ -152,6 +152,12 @@ impl Remark {
             Remark::Removed => (picture::removed_replica(lang), None),
             Remark::Forgotten => (metadata::stray(lang), Some(metadata::stray_short(lang))),
             Remark::Elected(ElectedFrom::Isr) => (marks::elected_from_isr(lang), None),
+            Remark::Elected(ElectedFrom::Elr) if diagram.subject.omitted.elr => {
+                (picture::last_in_sync(lang), None)
+            }
+            Remark::Elected(ElectedFrom::LastKnownLeader) if diagram.subject.omitted.elr => {
+                (marks::elected_last_short(lang), None)
+            }
             Remark::Elected(ElectedFrom::Elr) => {
                 (marks::elected_from_elr(lang), Some(marks::elected_from_elr_short(lang)))
             }

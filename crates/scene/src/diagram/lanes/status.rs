@@ -99,25 +99,8 @@ impl Status {
     ) -> Vec<Text> {
         let lang = diagram.locale.lang;
         let mut notes = Vec::from_iter(self.error.clone());
-        let limit = consumers(diagram)
-            .and_then(|all| all.read_limit)
-            .filter(|_| node == Some(Node::Consumer));
-        match limit {
-            Some(ReadLimit::LastStable(offset)) => {
-                notes.push((
-                    vec![picture::waits_at_lso(lang, offset), format!("LSO {offset}")],
-                    Style::Stalled,
-                ));
-            }
-            // Steady traffic always has a record on its way to the followers.
-            Some(ReadLimit::HighWatermark(offset)) if !diagram.subject.has_traffic => {
-                notes.push((vec![marks::waits_at_watermark(lang, offset)], Style::Stalled));
-            }
-            _ => {}
-        }
-        if node == Some(Node::Consumer) && !diagram.is_compact {
-            let name = diagram.replaced_before_commit(partition);
-            notes.extend(name.map(|name| (vec![marks::never_readable(lang, name)], Style::None)));
+        if node == Some(Node::Consumer) {
+            notes.extend(read_limits(diagram));
         }
         // The note stands beside the last mark, so it must not be about an earlier one.
         let last = marks.iter().max_by_key(|mark| mark.offset);
@@ -143,6 +126,24 @@ impl Status {
         }
         notes
     }
+}
+
+/// What the consumer without a group may not read yet, or was never given.
+pub(super) fn read_limits(diagram: &Diagram<'_>) -> Vec<Text> {
+    let lang = diagram.locale.lang;
+    let limit = match consumers(diagram).and_then(|all| all.read_limit) {
+        Some(ReadLimit::LastStable(offset)) => {
+            Some(vec![picture::waits_at_lso(lang, offset), format!("LSO {offset}")])
+        }
+        // Steady traffic always has a record on its way to the followers.
+        Some(ReadLimit::HighWatermark(offset)) if !diagram.subject.has_traffic => {
+            Some(vec![marks::waits_at_watermark(lang, offset)])
+        }
+        _ => None,
+    };
+    let replaced = diagram.replaced_before_commit().filter(|_| !diagram.is_compact);
+    let replaced = replaced.map(|name| (vec![marks::never_readable(lang, name)], Style::None));
+    limit.map(|wordings| (wordings, Style::Stalled)).into_iter().chain(replaced).collect()
 }
 
 fn position(diagram: &Diagram<'_>, offset: u32) -> String {
