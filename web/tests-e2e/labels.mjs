@@ -24,8 +24,10 @@ function measure(picture) {
   const texts = picture.querySelectorAll("text");
   for (const node of texts) {
     const box = inkOf(node);
-    const record = node.closest(".c, .producer");
-    const covered = boxes.find((other) => overlap(box, other.box) && !record?.contains(other.node));
+    const record = node.closest(".c, .producer, .consumer");
+    // A sample in the legend is a tile that is followed by its sign.
+    const isOwn = (other) => record?.contains(other.node) || (other.node === node.previousElementSibling && contains(other.box, box));
+    const covered = boxes.find((other) => overlap(box, other.box) && !isOwn(other));
     if (covered) defects.push(`${node.textContent} overlaps ${covered.node.textContent || covered.node.classList}`);
     // Panels are below the cards. Each has several boxes, and its title stands beside them.
     const diagram = node.closest(".diagram");

@@ -1,6 +1,7 @@
 // The steps, their moments, Why? and the terms, as a newcomer uses them.
 
 import assert from "node:assert/strict";
+import { readFileSync } from "node:fs";
 import { test } from "node:test";
 
 import { assertAccessible } from "./axe.mjs";
@@ -117,4 +118,44 @@ test("on a phone, a library scenario opens on its caption and leads to what woul
   await page.getByTestId("try-settings").tap();
   await shows(page, "before-heading", "min.insync.replicas=1");
   await page.getByTestId("side-2").and(page.locator("[aria-pressed=true]")).waitFor();
+});
+
+for (const lang of ["ko", "en"]) {
+  test(`on a phone, every main scenario with up to three brokers opens on one screen: ${lang}`, async (t) => {
+    const { page } = await open(t, { touch: true, lang });
+    const library = readFileSync(new URL("../../scenarios/library.txt", import.meta.url), "utf8");
+    const slugs = library.split("\n[conformance]")[0].match(/^[a-z][\w-]*/gm);
+    const { scenarios } = await page.evaluate(async () => (await fetch("library.json")).json());
+    const outside = [];
+    let count = 0;
+    for (const slug of slugs) {
+      await reader.visit(page, slug);
+      await shows(page, "shown-title", scenarios.find((entry) => entry.slug === slug).title[lang]);
+      if (await page.getByTestId("diagram").locator("[data-broker]").count() > 3) continue;
+      count += 1;
+      await reader.shown(page);
+      outside.push(...await page.evaluate((slug) => {
+        const box = (id) => document.querySelector(`[data-testid=${id}]`).getBoundingClientRect();
+        const parts = ["shown-title", "diagram", "now", "play"];
+        // The sentence and the controls stick to the bottom, where they could cover the picture.
+        const limit = (id) => (id === "diagram" ? document.querySelector(".story").getBoundingClientRect().top : innerHeight);
+        return parts.filter((id) => box(id).top < 0 || box(id).bottom > limit(id) + 1).map((id) => `${slug}: ${id} by ${Math.round(box(id).bottom - limit(id))}`);
+      }, slug));
+    }
+    assert.ok(count > 60, `${count} scenarios`);
+    assert.deepEqual(outside, []);
+  });
+}
+
+test("a scenario's other settings unfold, its replicas open, and its lanes are accessible", async (t) => {
+  const { page } = await open(t, { touch: true, hash: "lag-zero" });
+  await page.locator(".moments button").nth(2).tap();
+  await assertAccessible(page, "a consumer's lane");
+  assert.equal(await page.getByTestId("rf").count(), 0);
+  const brokerNames = page.getByTestId("diagram").locator("text", { hasText: /^Broker \d$/ });
+  assert.equal(await brokerNames.count(), 0);
+  await page.getByRole("button", { name: /replicas/i }).and(page.locator(".target")).tap();
+  await brokerNames.first().waitFor();
+  await page.getByTestId("unfold-settings").tap();
+  await page.getByTestId("rf").waitFor();
 });

@@ -182,7 +182,9 @@ export function hasVisibleFocus(page) {
 /** Fails unless these are wholly on the screen, and no frame cuts them. Only the site's header may have scrolled away. */
 export async function assertInView(page, ids, state) {
   await shown(page);
-  for (const id of ["rf", ...ids]) {
+  // A library scenario has its title in the place of the folded sliders.
+  const top = (await page.getByTestId("unfold-settings").count()) ? "shown-title" : "rf";
+  for (const id of [top, ...ids]) {
     const share = await page.getByTestId(id).evaluate((element) => new Promise((resolve) => {
       new IntersectionObserver(([entry]) => resolve(entry.intersectionRatio)).observe(element);
     }));

@@ -1,7 +1,7 @@
 //! The still picture of a scene has the labels that give its reason.
 
 use highwater_engine::Node;
-use highwater_figure::Figure;
+use highwater_figure::{Figure, Take};
 use highwater_phrase::Lang;
 use highwater_protocol::BrokerId;
 use highwater_scenario::{Settings, library};
@@ -32,6 +32,7 @@ fn a_reason_is_drawn_and_described() {
         ("compact-and-delete", 4, &["pear", "134 s"]),
         ("five-controllers", 4, &["2 of 5 controllers up · below the majority of 3"]),
         ("two-errors", 3, &["NOT_ENOUGH_REPLICAS", "acks=all"]),
+        ("uncommitted-tail", 2, &["x1: acks=1"]),
         ("why-commit", 4, &["m2: never read"]),
         ("change-with-stop-conditions", 3, &["isr-size < 2: met"]),
     ];
@@ -85,4 +86,19 @@ fn a_record_of_the_producer_never_stands_above_another_record_of_the_log() {
             "{slug}: {pairs:?}"
         );
     }
+}
+
+#[test]
+fn a_record_before_the_start_of_a_group_without_commits_is_skipped() {
+    let text = library::text("partition-expansion").unwrap();
+    let figure = Figure::parse(&text, Settings::NONE).unwrap();
+    let is_skipped = |take: &Take| {
+        let snapshot = take.snapshot(take.scenes().len() - 1, usize::MAX);
+        let size = PictureSize { width: 388, height: 312 };
+        take.diagram(&snapshot, size, Lang::En).describe().contains("skipped 0")
+    };
+    assert_eq!(
+        [figure.take(), figure.other()].map(|take| is_skipped(take.unwrap())),
+        [false, true]
+    );
 }

@@ -220,6 +220,19 @@ impl Marks<'_> {
             Fact::WorkDone { member, offset, times, .. } if is_deleted(offset) => {
                 self.add(member, offset, processed(times));
             }
+            // A member that begins at the log end has passed the earlier records before the group commits anything.
+            Fact::ReadsOn { member, from, .. }
+                if self.group.committed(self.partition).is_none() =>
+            {
+                for offset in (from.0.saturating_sub(2 * TAIL)..from.0).map(Offset) {
+                    if self
+                        .record_at(offset)
+                        .is_some_and(|record| self.group.has_to_process(record))
+                    {
+                        self.add(member, offset, Work::Skipped);
+                    }
+                }
+            }
             Fact::PositionReset { member, from, to, .. } => {
                 let passed = (from.0.max(to.0.saturating_sub(2 * TAIL))..to.0).map(Offset);
                 for offset in passed.filter(|offset| is_deleted(*offset)) {

@@ -51,6 +51,7 @@ fn leaves_mark(fact: &Fact) -> bool {
             | Fact::WorkDone { .. }
             | Fact::WorkFailed { .. }
             | Fact::PutAside { .. }
+            | Fact::ReadsOn { .. }
             | Fact::PositionReset { .. }
             | Fact::MemberStopped { .. }
             | Fact::Registered { .. }

@@ -51,12 +51,14 @@ fn isr_heading(diagram: &Diagram<'_>, partition: &PartitionView) -> Vec<String> 
         let is_offline = partition.leader.is_none() && !omitted.leader;
         return Vec::from_iter(is_offline.then(|| Label::NoLeaderToFollow.text(lang).to_owned()));
     }
-    let mut plain = match omitted.min_isr {
+    // Beside "no leader", the minimum would seem to be what prevents an election.
+    let omits_minimum = omitted.min_isr || partition.leader.is_none() && !diagram.is_detailed;
+    let mut plain = match omits_minimum {
         true => vec![picture::isr_size(lang, size), format!("ISR {size}"), size.to_string()],
         false => picture::isr(lang, size, min).into(),
     };
     // The slider shows the configured minimum, which the replication factor limits.
-    if diagram.is_compact && !omitted.min_isr && min < partition.min_isr.into() {
+    if diagram.is_compact && !omits_minimum && min < partition.min_isr.into() {
         plain[..2].iter_mut().for_each(|text| text.push_str(" (= RF)"));
     }
     let epoch = || leader_epoch(diagram, partition);

@@ -3,7 +3,7 @@
 //! Records stand in the order of writing. Each is above its offset, or above the log end until it has one, and moves to the
 //! right if an earlier record has that column. Above a ruler of offsets, they stand in the order of their offsets, and a record
 //! that failed without one, or whose offset another record has taken, stands last.
-//! A figure leaves out a record that would stand above another one.
+//! A script leaves out a record that would stand above another one.
 
 use highwater_phrase::traffic_number;
 
@@ -37,7 +37,7 @@ pub(super) fn of<'a>(
         claims = choose(diagram, writes, column, &edges, count);
     }
     let place = |index: usize| Box4 { x: edges[index], w: window.cell_width(), ..row };
-    if diagram.offsets.is_some() && !diagram.is_compact {
+    if !diagram.is_compact && (diagram.offsets.is_some() || !diagram.subject.has_traffic) {
         let log_end = window.after(diagram.scene.log_end(column.partition));
         let is_true = |(write, index): &Claim<'_>| {
             let own = write.offset.filter(|_| !is_replaced(diagram, write));

@@ -4,6 +4,7 @@ use highwater_engine::capacity::Amount;
 use highwater_phrase::picture::{self, Term};
 use highwater_phrase::status::retrying;
 use highwater_phrase::{Label, Lang, capacity, caption, marks, result};
+use highwater_protocol::produce::Acks;
 
 use crate::diagram::Diagram;
 use crate::diagram::text::{Line, text_width};
@@ -121,6 +122,15 @@ pub(super) fn more_waiting(diagram: &Diagram<'_>, count: u32) -> Option<Status> 
     })
 }
 
+/// The `acks` of all listed records. If they differ, it names the last record that was sent without `acks=all`.
+fn acks_text(write: &WriteView, writes: &Writes) -> String {
+    let is_mixed = writes.records.iter().any(|other| other.acks != write.acks);
+    match writes.records.iter().rfind(|other| is_mixed && other.acks != Acks::All) {
+        Some(weaker) => format!("{}: {}", weaker.name, caption::acks(weaker.acks)),
+        None => caption::acks(write.acks).to_string(),
+    }
+}
+
 /// Whether a write's `acks` and its error are named. The playground has a control for the one, and the last error for the other.
 fn shows_write_details(diagram: &Diagram<'_>) -> bool {
     !(diagram.is_interactive
@@ -162,7 +172,7 @@ pub(super) fn notes(diagram: &Diagram<'_>, writes: &Writes) -> Vec<Status> {
     let write = subject(diagram, writes).filter(|write| notes.is_empty() || write.is_lost);
     if let Some(write) = write.filter(|_| shows_write_details(diagram)) {
         notes.extend(write.error.map(|name| Status::new(name.to_owned(), diagram.outage_tone())));
-        notes.push(Status::new(caption::acks(write.acks).to_string(), Style::None));
+        notes.push(Status::new(acks_text(write, writes), Style::None));
     }
     if diagram.is_detailed {
         notes.extend(producer.batches.iter().map(|batch| {
