@@ -16,6 +16,12 @@ const click = (page, id) => page.getByTestId(id).click();
 const shows = (page, id, hasText) => page.getByTestId(id).filter({ hasText }).waitFor();
 const pictures = (page) => page.getByTestId(/^(before-)?diagram$/).evaluateAll((all) => all.map((it) => it.ariaLabel));
 
+/** The description has the ISR of each partition that is drawn. */
+async function drawsOnly(page, partition) {
+  const drawn = async () => (await pictures(page)).join().match(/(?<=orders-)\d(?=, \d in sync)/g)?.join();
+  assert.ok(await reader.comes(page, async () => (await drawn()) === String(partition)), await drawn());
+}
+
 const { assertInView } = reader;
 
 test("it opens on the crash and holds; a drag shows both runs at once, and its release replays them", async (t) => {
@@ -135,7 +141,7 @@ test("a failure on a large cluster opens one partition, and the play controls st
   await reader.fail(page, "zone-power-cut");
   await assertInView(page, ["open-partition-5", "diagram", "result", "play"], "six partitions");
   await click(page, "open-partition-4");
-  await page.locator("[data-testid=diagram][aria-label*=orders-4]:not([aria-label*=orders-0])").waitFor();
+  await drawsOnly(page, 4);
   await assertAccessible(page, "six partitions");
 });
 
@@ -145,7 +151,8 @@ for (const [name, options] of [["a phone", PHONE], ["a laptop with Details", { q
     await reader.shape(page, { brokers: 6, partitions: 6, consumers: 4 });
     await click(page, "open-partition-3");
     await click(page, "power-3");
-    await page.locator("[data-testid=diagram][aria-label*=orders-3][aria-label*='P0 P1']:not([aria-label*=orders-0])").waitFor();
+    await drawsOnly(page, 3);
+    await shows(page, "diagram", /P0 P1|orders-0, orders-1/);
     await assertInView(page, ["play"], "one partition");
     await click(page, "open-partitions");
     await page.locator("[data-testid=diagram][aria-label*=orders-3][aria-label*=orders-0]").waitFor();

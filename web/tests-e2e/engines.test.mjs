@@ -58,7 +58,7 @@ for (const { name, skip, launch } of ENGINES) {
       assert.equal(await page.evaluate(has, "[data-testid=before-diagram]"), false);
       await page.press("Home", find, "[data-testid=rf]");
       await page.waitFor(shows, "result", "less storage (1× instead of 3×)");
-      await page.waitFor(shows, "before-diagram", "leader");
+      await page.waitFor(shows, "before-diagram", "2 in sync");
       await page.waitFor(shows, "diagram", "no leader");
       if (process.env.HIGHWATER_SCREENSHOT) await page.screenshot(process.env.HIGHWATER_SCREENSHOT);
     });

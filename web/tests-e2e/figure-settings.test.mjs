@@ -183,7 +183,7 @@ test("two runs that don't fit a figure of fixed height begin at the new run", as
   await page.locator("html").evaluate((html) => html.classList.add("framed"));
   await page.getByRole("slider").fill("4");
   const [run, picture] = [await page.locator("[data-run=now]").boundingBox(), await page.locator(".picture").boundingBox()];
-  assert.ok(run.y >= picture.y - 1 && run.y + run.height <= picture.y + picture.height + 1, JSON.stringify([run, picture]));
+  assert.ok(Math.abs(run.y - picture.y) <= 1, JSON.stringify([run, picture]));
 });
 
 test("a caption shows inline code, and markup in it stays text", async (t) => {

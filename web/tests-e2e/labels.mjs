@@ -20,7 +20,8 @@ function measure(picture) {
   const withBox = (node) => ({ node, box: node.getBoundingClientRect() });
   const boxes = [...signs].map(withBox);
   const allCards = [...picture.querySelectorAll(".d-card, .d-peer")].map(withBox);
-  const whole = withBox(picture);
+  // A figure's picture scrolls if the details of its brokers need more than its height.
+  const whole = withBox(picture.matches(".tall") ? picture.querySelector("svg") : picture);
   const texts = picture.querySelectorAll("text");
   for (const node of texts) {
     const box = inkOf(node);

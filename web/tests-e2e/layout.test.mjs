@@ -13,7 +13,10 @@ const { open } = useBrowser();
 /** Runs in the page: the controls on view that are smaller than `least`, cut off or covered by another. */
 function controlDefects(least) {
   const root = document.querySelector(".menu") ?? document.querySelector("main");
-  const controls = [...root.querySelectorAll("button, select, input")].filter((it) => it.checkVisibility() && !it.closest(".scroll"));
+  const stage = document.querySelector(".stage-frame");
+  const isScrolledOut = (control) => stage.contains(control) && stage.scrollHeight > stage.clientHeight
+    && control.getBoundingClientRect().bottom > stage.getBoundingClientRect().bottom;
+  const controls = [...root.querySelectorAll("button, select, input")].filter((it) => it.checkVisibility() && !it.closest(".scroll") && !isScrolledOut(it));
   const boxes = controls.map((it) => ({ name: it.dataset.testid ?? it.textContent, box: it.getBoundingClientRect() }));
   const shared = (a, b) => Math.min(Math.min(a.right, b.right) - Math.max(a.left, b.left), Math.min(a.bottom, b.bottom) - Math.max(a.top, b.top));
   return boxes.flatMap(({ name, box }, index) => [
@@ -59,7 +62,7 @@ test("a large screen is used", async (t) => {
   for (const [width, height] of [[1366, 768], [1920, 1080]]) {
     const { page, close } = await open(t, { width, height });
     await reader.shown(page);
-    heights.push((await page.locator("[data-testid=diagram] .d-tile").first().boundingBox()).height);
+    heights.push((await page.locator("[data-testid=diagram] .c .d-tile").first().boundingBox()).height);
     await close();
   }
   assert.ok(heights[1] >= heights[0] * 1.25, `a record is ${heights.join(" and ")} px high`);

@@ -32,7 +32,9 @@ test("menus, answers, sliders and shared links use the configured ids", async (t
   await assertNoPositions(page);
   await page.getByTestId("rf").fill("4");
   assert.match(await picture(page), /Broker 1002/);
-  await page.getByTestId("power-1001").click();
+  // Two runs of four brokers are too small for power buttons.
+  await page.getByTestId("stage").getByRole("button", { name: /broker 1001/i }).last().click();
+  await page.getByRole("menu", { name: "Broker 1001" }).getByTestId("broker-crash").click();
   await reader.toEnd(page);
   await assertNoPositions(page);
   await page.getByTestId("share").click();

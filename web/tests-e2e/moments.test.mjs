@@ -131,14 +131,15 @@ for (const lang of ["ko", "en"]) {
     for (const slug of slugs) {
       await reader.visit(page, slug);
       await shows(page, "shown-title", scenarios.find((entry) => entry.slug === slug).title[lang]);
-      if (await page.getByTestId("diagram").locator("[data-broker]").count() > 3) continue;
+      if (await page.getByTestId("stage").locator("[data-broker]").count() > 3) continue;
       count += 1;
       await reader.shown(page);
       outside.push(...await page.evaluate((slug) => {
         const box = (id) => document.querySelector(`[data-testid=${id}]`).getBoundingClientRect();
         const parts = ["shown-title", "diagram", "now", "play"];
         // The sentence and the controls stick to the bottom, where they could cover the picture.
-        const limit = (id) => (id === "diagram" ? document.querySelector(".story").getBoundingClientRect().top : innerHeight);
+        const top = (selector) => document.querySelector(selector).getBoundingClientRect().top;
+        const limit = (id) => ({ diagram: top(".story"), now: top(".transport") })[id] ?? innerHeight;
         return parts.filter((id) => box(id).top < 0 || box(id).bottom > limit(id) + 1).map((id) => `${slug}: ${id} by ${Math.round(box(id).bottom - limit(id))}`);
       }, slug));
     }
@@ -158,4 +159,17 @@ test("a scenario's other settings unfold, its replicas open, and its lanes are a
   await brokerNames.first().waitFor();
   await page.getByTestId("unfold-settings").tap();
   await page.getByTestId("rf").waitFor();
+});
+
+test("a result whose picture is earlier than the last moment says so, and the thumb goes back", async (t) => {
+  const { page } = await open(t, { touch: true, lang: "ko", hash: "one-more-consumer" });
+  const thumb = () => page.locator(".scrub").evaluate((bar) => parseFloat(bar.style.getPropertyValue("--now")));
+  await page.locator(".moments button").nth(-2).tap();
+  const atLastMoment = await thumb();
+  assert.equal(await page.getByTestId("rewound").count(), 0);
+  await page.locator(".moments button").last().tap();
+  await shows(page, "rewound", /\d.*되감음/);
+  assert.ok((await thumb()) < atLastMoment);
+  const [button, bar] = [await page.getByTestId("prevent").boundingBox(), await page.locator(".transport").boundingBox()];
+  assert.ok(button.y + button.height <= bar.y + 1, "the play controls cover the button");
 });

@@ -52,7 +52,7 @@ for (const [way, { press, raise }] of Object.entries(WAYS)) {
       await press(page, "menu-g1");
       await press(page, "consumer-add");
       await toSecond(page, second + 0.25);
-      await shows(page, "diagram", /rebalancing/);
+      await shows(page, "diagram", /has not rejoined.*(waits for consumer|rebalancing)/);
     }
     await toSecond(page, 30);
     for (const member of [1, 2, 3]) await shows(page, "diagram", new RegExp(`onsumer ${member}`));

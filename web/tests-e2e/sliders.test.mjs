@@ -43,7 +43,7 @@ test("two-crashes plays to its outcome after unclean election is switched", asyn
   await assertOutcome(page, "unclean.leader.election.enable=", LOST);
 });
 
-test("a move draws the picture once, although its result changes the room", async (t) => {
+test("a move draws the picture once, since a longer result has its room already", async (t) => {
   const { page } = await open(t, { hash: "crash-mid-write?kafka=4.4", lang: "en", width: 1366, height: 768, query: { details: "0" } });
   await page.getByTestId("scrubber").fill("60");
   const slider = page.getByTestId("rf");
@@ -59,7 +59,7 @@ test("a move draws the picture once, although its result changes the room", asyn
     return { isResized: diagram().getAttribute("viewBox") !== before, batches };
   }, value);
   await move(4);
-  assert.deepEqual(await move(1), { isResized: true, batches: [["aria-label", "viewBox"]] });
+  assert.deepEqual(await move(1), { isResized: false, batches: [["aria-label"]] });
 });
 
 for (const width of [350, 1366]) {

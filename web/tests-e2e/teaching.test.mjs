@@ -12,16 +12,19 @@ const click = (page, id) => page.getByTestId(id).click();
 const shows = (page, id, hasText) => page.getByTestId(id).filter({ hasText }).waitFor();
 const labels = (page) => page.locator("[data-testid=diagram] text").allTextContents();
 
-test("the partition is named, followers fetch, and the controller appears when it acts", async (t) => {
+test("the partition is named, followers fetch, and only Details has the controller", async (t) => {
   const { page } = await open(t);
   const first = await labels(page);
   assert.ok(first.some((label) => label.startsWith("orders-0")), first.join());
   assert.equal(first.filter((label) => label.includes("follows 0")).length, 2);
-  assert.ok(!first.includes("Controller"));
+  await shows(page, "diagram", /Controller.*leader: 0/);
   await click(page, "power-0");
   await reader.toSecond(page, 16);
-  await shows(page, "diagram", /Controller/);
+  await shows(page, "diagram", /Controller.*leader: 1/);
   await shows(page, "diagram", "follows 1");
+  const simple = (await open(t, { query: { details: "0" } })).page;
+  await shows(simple, "diagram", "Broker 0");
+  assert.ok(!(await labels(simple)).includes("Controller"));
 });
 
 test("no record has a number that could be its offset", async (t) => {

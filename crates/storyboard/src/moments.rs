@@ -158,6 +158,12 @@ impl Moments {
         matches!(&self.list[..], [.., last, result] if result.now.position <= last.now.position)
     }
 
+    /// Whether the result's picture is from before the last moment.
+    #[must_use]
+    pub fn rewinds_to_result(&self) -> bool {
+        matches!(&self.list[..], [.., last, result] if result.now.position < last.now.position)
+    }
+
     #[must_use]
     pub fn has_introduction(&self) -> bool {
         self.list[0].kind == MomentKind::Append

@@ -59,7 +59,10 @@ pub(super) fn Scrubber(ui: &Ui) -> Html {
     let is_at = |index: &usize| {
         store.is_held() || store.moments().and_then(|all| all.index_at(position)) == Some(*index)
     };
-    let thumb = match moments.zip(store.moment_index().filter(is_at)) {
+    // The picture of a result can be earlier than the last moment, and must not look like the end of the run.
+    let is_rewound = store.is_held() && store.moments().is_some_and(Moments::rewinds_to_result);
+    let time = if run.is_live() { short_duration(lang, now) } else { caption::time(lang, now) };
+    let thumb = match moments.zip(store.moment_index().filter(is_at)).filter(|_| !is_rewound) {
         Some((moments, index)) => Axis::middle(index, moments.list.len()),
         None if run.is_live() => axis.of_time(now),
         None => axis.of_position(position),
@@ -69,8 +72,10 @@ pub(super) fn Scrubber(ui: &Ui) -> Html {
         <div class={classes!("scrub", moments.map(|_| "with-moments"))} ~style={format!("--now:{}", percent(thumb, LENGTH))}>
             if !store.options.embed && !store.is_calm() && !store.is_finding() { <Charts ..ui.clone() /> }
             <p class="clock">
-                <span data-testid="clock">{ if run.is_live() { short_duration(lang, now) } else { caption::time(lang, now) } }</span>
-                if let Some((next, _)) = wait {
+                <span data-testid="clock">{ time.clone() }</span>
+                if is_rewound {
+                    <b class="rewound" data-testid="rewound">{ words::rewound(lang, &time) }</b>
+                } else if let Some((next, _)) = wait {
                     <b data-testid="countdown">{ playground::countdown(lang, next.wait.text(lang), (next.at - now).div_ceil(1_000)) }</b>
                 } else if let Some(moment) = moments.and(store.moment()) {
                     <span class="title" aria-hidden="true">{ moment.title(lang) }</span>

@@ -307,6 +307,10 @@ impl Comparison {
                 }
             }
             _ if !is_of_writes => result::read_outage(lang, new_time, old_time),
+            // The script decides when the broker returns, so the difference of the two times is not the cost.
+            _ if details.waits_for_restart && old_total >= OUTAGE_MS => {
+                result::outage_until_restart_not_only(lang, old_time)
+            }
             _ if details.waits_for_restart => {
                 result::outage_until_restart(lang, new_time, old_time)
             }

@@ -251,6 +251,7 @@ fn processed(times: u32) -> Work {
 fn member_of(fact: &Fact) -> Option<u8> {
     match *fact {
         Fact::Polled { member, .. }
+        | Fact::ReadsOn { member, .. }
         | Fact::WorkDone { member, .. }
         | Fact::WorkFailed { member, .. }
         | Fact::PutAside { member, .. }

@@ -209,8 +209,9 @@ fn label(diagram: &Diagram<'_>, broker: &BrokerView, status: &[String], area: Bo
     let only = broker.lanes.first().filter(|_| !diagram.has_several_partitions());
     let has_two_lines = area.h >= 2 * LINE && area.w >= 48 && !status.is_empty();
     let font = if area.h >= 40 && area.w >= 100 { Style::Title } else { Style::Strong };
-    let half = if font == Style::Title { 9 } else { 7 };
-    let y = area.centre().1 - if has_two_lines { half } else { 0 };
+    // Hangul needs 15 px from one line to the next.
+    let (above, pitch) = if font == Style::Title { (9, 18) } else { (8, 15) };
+    let y = area.centre().1 - if has_two_lines { above } else { 0 };
     let names = [diagram.locale.broker(broker.id), diagram.locale.id(BrokerId(broker.id))];
     let Some(name) = Line::first(&names, font, area.w) else { return Vec::new() };
     let mut x = area.x + name.width() + 4;
@@ -230,7 +231,7 @@ fn label(diagram: &Diagram<'_>, broker: &BrokerView, status: &[String], area: Bo
         x += SIGN;
     }
     let (line, x, y) = if has_two_lines {
-        (Line::fit(status, Style::Note, area.w), area.x, y + 2 * half)
+        (Line::fit(status, Style::Note, area.w), area.x, y + pitch)
     } else {
         (Line::first(status, Style::Note, area.right() - x), x, y)
     };

@@ -85,7 +85,12 @@ impl<'a> Canvas<'a> {
             let above = match term {
                 PictureTerm::Isr => 2,
                 PictureTerm::HighWatermark => 0,
-                PictureTerm::Ack | PictureTerm::Elr => (TARGET - area.h) / 2,
+                // The ISR's label is the next row.
+                PictureTerm::Ack => {
+                    let overlap = area.y + TARGET - (self.frame.heading.y - 2);
+                    ((TARGET - area.h) / 2).max(overlap).min(area.y)
+                }
+                PictureTerm::Elr => (TARGET - area.h) / 2,
             };
             // A wider target for any other label would cover the records beside it.
             let widest = if term == PictureTerm::HighWatermark { i32::MAX } else { 5 * TARGET };

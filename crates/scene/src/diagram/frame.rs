@@ -163,7 +163,7 @@ fn needs_footer(diagram: &Diagram<'_>) -> bool {
     let has_flush_key =
         diagram.is_compact && diagram.shows_flush() && diagram.has_several_partitions();
     diagram.subject.is_unreleased
-        || has_flush_key && !diagram.is_map
+        || has_flush_key
         || diagram.is_map
         || (diagram.is_detailed && has_guide)
 }

@@ -51,8 +51,9 @@ fn isr_heading(diagram: &Diagram<'_>, partition: &PartitionView) -> Vec<String> 
         let is_offline = partition.leader.is_none() && !omitted.leader;
         return Vec::from_iter(is_offline.then(|| Label::NoLeaderToFollow.text(lang).to_owned()));
     }
-    // Beside "no leader", the minimum would seem to be what prevents an election.
-    let omits_minimum = omitted.min_isr || partition.leader.is_none() && !diagram.is_detailed;
+    // If the ISR has a replica and there is no leader, the minimum would seem to be what prevents its election.
+    let awaits_member = partition.leader.is_none() && !partition.isr.is_empty();
+    let omits_minimum = omitted.min_isr || awaits_member && !diagram.is_detailed;
     let mut plain = match omits_minimum {
         true => vec![picture::isr_size(lang, size), format!("ISR {size}"), size.to_string()],
         false => picture::isr(lang, size, min).into(),

@@ -4,7 +4,7 @@ use highwater_phrase::{Label, marks};
 
 use super::canvas::{Canvas, class, crown, rect, when};
 use super::columns::Column;
-use super::target::{TARGET, TargetKind};
+use super::target::TargetKind;
 use super::text::{LINE, Line};
 use super::{Diagram, headings};
 use crate::draw::{Shape, Style, key};
@@ -116,7 +116,7 @@ pub(super) fn draw(canvas: &mut Canvas<'_>) {
         shapes.extend(
             size.map(|line| line.tone(diagram.map_tone(partition)).centred((middle, bottom))),
         );
-        if column.area.w + 2 >= TARGET {
+        if column.area.w + 2 >= diagram.target_size() {
             let area = Box4 {
                 y: frame.heading.y,
                 w: column.area.w + 2,
@@ -139,7 +139,7 @@ pub(super) fn summary(diagram: &Diagram<'_>) -> (Vec<String>, Style) {
     if writable == partitions.len() {
         return (vec![count], Style::Healthy);
     }
-    (vec![format!("{count} · ! {}", marks::unwritable(lang)), count], Style::Stalled)
+    (vec![format!("{count} (! = {})", marks::unwritable(lang)), count], Style::Stalled)
 }
 
 pub(super) fn describe(diagram: &Diagram<'_>) -> Vec<String> {

@@ -6,6 +6,7 @@ use super::{
 };
 use crate::diagram::lanes::{self, OFFSETS_ROW, Row};
 use crate::diagram::panels::PANEL;
+use crate::diagram::target::TOUCH_TARGET;
 use crate::diagram::text::LINE;
 use crate::diagram::timeouts::TIMEOUT_ROW;
 use crate::diagram::{Diagram, columns, producer, watermark};
@@ -171,11 +172,15 @@ impl Heights {
     ) {
         let most = if diagram.is_interactive { LANE_MAX } else { LANE_MAX_FIGURE };
         let producers = i32::from(self.producer > 0);
+        // A compact card has a power button only if a finger can press it.
+        let pressable = TOUCH_TARGET + TOUCH_GAP;
+        let can_have_buttons = diagram.is_interactive && left >= cards * pressable;
+        let kept = if can_have_buttons { wanted.max(pressable) } else { wanted };
         let share =
             ((left + self.producer + lanes * self.lane) / (cards + producers + lanes)).min(most);
         for (height, count) in [(&mut self.producer, producers), (&mut self.lane, lanes)] {
             if count > 0 {
-                let growth = (share - *height).min((left - cards * wanted) / count).max(0);
+                let growth = (share - *height).min((left - cards * kept) / count).max(0);
                 *height += growth;
                 left -= growth * count;
             }

@@ -43,7 +43,9 @@ pub(super) fn by_importance(
     wanted.extend(ends.iter().map(|end| end.saturating_sub(1)));
     wanted.extend(lost.first());
     let aborted = cells().filter(|cell| diagram.transaction(&cell.name) == Some(Aborted));
-    wanted.extend(descending(aborted.map(|cell| cell.offset)).first().filter(|_| !is_following));
+    if !is_following || !diagram.subject.has_traffic {
+        wanted.extend(descending(aborted.map(|cell| cell.offset)).first());
+    }
     if !diagram.copies().is_empty() {
         wanted.extend(skipped_and_repeated(diagram, partition, 1));
     }
