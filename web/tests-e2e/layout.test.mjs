@@ -32,7 +32,8 @@ async function assertFits(page, state, least) {
   assert.ok(count > 15, `${count} labels`);
   assert.deepEqual([...defects, ...(await page.evaluate(controlDefects, least))], [], state);
   await reader.assertNotSideways(page, state);
-  await assertAccessible(page, state);
+  // An open menu covers parts of the controls behind it.
+  await assertAccessible(page, state, (await page.locator(".menu").count()) ? ".menu" : undefined);
 }
 
 for (const [width, height] of [[390, 844], [768, 1024], [1366, 768], [1920, 1080]]) {

@@ -110,10 +110,11 @@ const look = (page) => page.evaluate(() => {
 test("after 200 random presses and slider moves, undo returns to each earlier picture", async (t) => {
   const { page, problems } = await open(t);
   const random = generator(20_261_226);
-  await reader.show(page, "operations");
   const earlier = [];
   let [before, lastChange] = [await look(page), ""];
   for (let count = 0; count < 200; count += 1) {
+    // Other presses close the operations.
+    if (count % 20 === 0) await reader.show(page, "operations");
     const name = await page.evaluate(press, [random(), random()]);
     const now = await look(page);
     assert.notEqual(now.caption, "", `after ${name}`);

@@ -70,7 +70,7 @@ fn texts(shapes: &[Shape], is_marked: bool) -> Vec<(String, bool)> {
     shapes.iter().flat_map(of_shape).collect()
 }
 
-fn drawn_texts(store: &Store, which: Which) -> Vec<(String, bool)> {
+pub(crate) fn drawn_texts(store: &Store, which: Which) -> Vec<(String, bool)> {
     let scenes = store.scenes();
     let drawing = store.run_diagram(&scenes, which, store.picture_height(which)).draw();
     drawing.picture.parts.iter().flat_map(|part| texts(&part.shapes, false)).collect()

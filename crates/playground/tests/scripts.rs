@@ -225,3 +225,13 @@ fn the_result_of_a_loss_rests_on_the_isr_that_its_sentence_names() {
         assert!(store.is_held() && store.result().unwrap().now.record.as_ref().unwrap().is_lost);
     }
 }
+
+#[test]
+fn a_phone_shows_an_aborted_record_and_the_record_that_is_read_after_it() {
+    let store = open("open-transaction", [Intent::Resize(368, 340), Intent::ToMoment(4)]);
+    assert!(sentences(&store)[4].contains("skipped a and read b"));
+    let drawn = crate::moments::drawn_texts(&store, Which::Now);
+    for name in ["a", "b", "abort"] {
+        assert!(drawn.iter().any(|(text, _)| text == name), "{name}: {drawn:?}");
+    }
+}

@@ -175,6 +175,8 @@ fn free_width(diagram: &Diagram<'_>, log: Box4, pitch: i32) -> i32 {
     // A figure keeps its columns if it is narrow, or if they hold its whole run.
     let can_spare =
         diagram.offsets.is_none_or(|span| log.w >= 300 && span.len() as i32 > log.w / pitch);
+    // A script's captions name its records, so it keeps three columns.
+    let can_spare = can_spare && (subject.has_traffic || log.w >= 4 * pitch + FOLD);
     if diagram.has_several_partitions() {
         0
     } else if subject.producer && can_spare && !diagram.is_detailed {
