@@ -163,7 +163,7 @@ test("a scenario's other settings unfold, its replicas open, and its lanes are a
 
 test("a result whose picture is earlier than the last moment says so, and the thumb goes back", async (t) => {
   const { page } = await open(t, { touch: true, lang: "ko", hash: "one-more-consumer" });
-  const thumb = () => page.locator(".scrub").evaluate((bar) => Number(bar.style.getPropertyValue("--now").match(/[\d.]+/)[0]));
+  const thumb = () => page.locator(".thumb").evaluate((bar) => parseFloat(getComputedStyle(bar, "::after").left));
   await page.locator(".moments button").nth(-2).tap();
   const atLastMoment = await thumb();
   assert.equal(await page.getByTestId("rewound").count(), 0);

@@ -85,7 +85,9 @@ const SLIDERS = ["rf", "min-isr", "brokers", "partitions", "consumers", "rack-de
 function press([first, second]) {
   const pick = (list, number) => list[Math.floor(number * list.length)];
   const all = (selector) => [...document.querySelectorAll(selector)];
-  const controls = ".dials :is(input, button), button[data-testid^=failure-], .target:not([data-mark]), [data-broker], [data-testid=cluster]";
+  // Opening a partition or its replicas changes only the view, which undo leaves alone.
+  const targets = ".target:not([data-mark], [data-testid*=map-], [data-testid$=replicas])";
+  const controls = `.dials :is(input, button), button[data-testid^=failure-], ${targets}, [data-broker], [data-testid=cluster]`;
   const drawer = all("button[data-testid^=operate-]:enabled, .operations button[data-testid^=replica-]");
   const scrubber = all("[data-testid=scrubber]");
   const menu = all(".menu :is(button, input)");
