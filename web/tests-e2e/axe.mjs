@@ -14,7 +14,7 @@ const TAGS = ["wcag2a", "wcag2aa", "wcag21a", "wcag21aa", "wcag22aa"];
  *
  * @param {import("playwright-core").Page} page
  * @param {string} state what the page shows, for the message
- * @param {string} [within] a selector, where only a part of the page is to be judged
+ * @param {string | object} [within] a selector or a context of axe, where only a part of the page is to be judged
  */
 export async function assertAccessible(page, state, within) {
   const found = await violations(page, within);

@@ -229,3 +229,11 @@ test("on a small phone, both runs, the next step and pause fit too", async (t) =
     await assertInView(page, ["before-diagram", "diagram", "result", "next", "play"], lang);
   }
 });
+
+test("on a small phone, nothing covers the cost of a linked comparison", async (t) => {
+  const { page } = await open(t, { ...PHONE, width: 350, lang: "ko", hash: "crash-mid-write?kafka=4.4&min=3&before=kafka=4.4" });
+  await page.locator(".moments button").last().dispatchEvent("click");
+  await shows(page, "result", "대가");
+  const [cost, controls] = [await page.locator(".result p", { hasText: "대가" }).boundingBox(), await page.getByTestId("play").boundingBox()];
+  assert.ok(cost.y + cost.height <= controls.y + 1, JSON.stringify([cost, controls]));
+});

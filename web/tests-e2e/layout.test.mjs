@@ -32,8 +32,9 @@ async function assertFits(page, state, least) {
   assert.ok(count > 15, `${count} labels`);
   assert.deepEqual([...defects, ...(await page.evaluate(controlDefects, least))], [], state);
   await reader.assertNotSideways(page, state);
-  // An open menu covers parts of the controls behind it.
-  await assertAccessible(page, state, (await page.locator(".menu").count()) ? ".menu" : undefined);
+  // On a phone, an open menu hides the speed, and axe measures what the menu's buttons leave of it.
+  const isSpeedHidden = least > 0 && (await page.locator(".menu").count()) > 0;
+  await assertAccessible(page, state, isSpeedHidden ? { exclude: ["[data-testid=speed]"] } : undefined);
 }
 
 for (const [width, height] of [[390, 844], [768, 1024], [1366, 768], [1920, 1080]]) {
