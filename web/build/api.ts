@@ -9,7 +9,7 @@ import { catalogFiles } from "./catalogs.ts";
 import { data } from "./data.ts";
 import { staging, write } from "./site.ts";
 
-export async function writeApi(): Promise<void> {
+export async function writeApi(buildId: string): Promise<void> {
   const { alias, define } = moduleTexts();
   await build({
     alias,
@@ -23,6 +23,7 @@ export async function writeApi(): Promise<void> {
     logOverride: { "duplicate-object-key": "silent" },
   });
   write("api/texts.json", JSON.stringify({
+    buildId,
     catalogs: catalogFiles,
     scenarios: Object.fromEntries(data.scenarios.map(({ slug, text }) => [slug, text])),
   }));

@@ -6,8 +6,9 @@ import { basename, join, resolve } from "node:path";
 
 import { build, type BuildOptions, type Plugin, transform } from "esbuild";
 
+import { blogScriptName } from "../export/blog.ts";
 import { LABEL_KEYS } from "../figure/labels.ts";
-import { byLanguage, catalogs, catalogVersion } from "./catalogs.ts";
+import { byLanguage, catalogs, catalogVersion, LANGUAGES } from "./catalogs.ts";
 import { isRelease, read, staging } from "./site.ts";
 
 const imports = (figureModule = "player"): Plugin => ({
@@ -39,14 +40,15 @@ export async function bundle(buildId: string): Promise<void> {
   const define = {
     ...texts.define,
     FIGURE_MODULE: JSON.stringify("player"),
+    BLOG_LANG: "undefined",
     ANALYSIS_BYTES: String(read("analysis_bg.wasm").length),
     BUILD_ID: JSON.stringify(buildId),
     FIGURE_LABELS: JSON.stringify(byLanguage((lang) => Object.fromEntries(LABEL_KEYS.map((key) => [key, catalogs[lang][key]])))),
   };
-  const classicScripts = (figureModule: string, entryPoints: Record<string, string>) => build({
+  const classicScripts = (figureModule: string, entryPoints: Record<string, string>, constants = {}) => build({
     ...common,
     // wasm-bindgen's script reads import.meta only when it is given no module.
-    define: { ...define, FIGURE_MODULE: JSON.stringify(figureModule), "import.meta.url": "undefined" },
+    define: { ...define, ...constants, FIGURE_MODULE: JSON.stringify(figureModule), "import.meta.url": "undefined" },
     plugins: [imports(figureModule)],
     format: "iife",
     entryPoints,
@@ -69,11 +71,13 @@ export async function bundle(buildId: string): Promise<void> {
       format: "esm",
       entryPoints: {
         workbench: "workbench/main.ts", worker: "worker/main.ts", services: "worker/services.ts", search: "search/main.ts",
-        write: "write/main.ts", note: "write/note/main.ts",
+        write: "write/main.ts", note: "write/note/main.ts", "note-archive": "write/note/archive.ts",
       },
     }),
     classicScripts("player", { figure: "figure/main.ts", "figure-page": "figure/page.ts", offline: "figure/offline.ts", share: "share/main.ts", before: "cluster/main.ts" }),
     // The editor's module contains the player, so its preview needs no second download.
     classicScripts("editor", { "write-figure": "figure/main.ts" }),
+    // assets.ts adds the engine and the texts.
+    ...LANGUAGES.map((lang) => classicScripts("player", { [basename(blogScriptName(lang), ".js")]: "figure/main.ts" }, { BLOG_LANG: JSON.stringify(lang) })),
   ]);
 }

@@ -1,7 +1,6 @@
 // Writes a .gz and a .br beside each file, for hosts that serve precompressed files.
 
 import { readdirSync } from "node:fs";
-import { dirname } from "node:path";
 import { promisify } from "node:util";
 import { brotliCompress, constants, gzip } from "node:zlib";
 
@@ -21,7 +20,8 @@ async function compress(name: string): Promise<void> {
 
 export async function compressSite(): Promise<void> {
   for (const name of readdirSync(staging, { recursive: true, encoding: "utf8" })) {
-    if (dirname(name) === "api") continue;
+    // No page loads api/ or a blog's script from the site, and stored scenes are compressed already.
+    if (/^(api\b|highwater-\w+\.js$|figure.scenes\b)/.test(name)) continue;
     if (/\.(css|html|hw|js|json|svg|txt|wasm)$/.test(name)) await compress(name);
   }
 }

@@ -12,6 +12,9 @@ declare const ANALYSIS_BYTES: number;
 /** The WebAssembly module that plays the figures. */
 declare const FIGURE_MODULE: "player" | "editor";
 
+/** Set in the script for a blog's skin, which has one language and loads no other file. */
+declare const BLOG_LANG: "ko" | "en" | undefined;
+
 /** A figure's labels, by language. */
 declare const FIGURE_LABELS: Record<"ko" | "en", Record<FigureLabel, string>>;
 

@@ -16,22 +16,24 @@ import { writeMetadata } from "./metadata.ts";
 import { writeNoteLibrary } from "./note-library.ts";
 import { writePage } from "./page.ts";
 import { readPosters } from "./posters.ts";
+import { writeScenes } from "./scenes.ts";
 import { writeSearchEntries } from "./search.ts";
 import { hash, isRelease, staging } from "./site.ts";
 
 const buildId = await writeApp(readPosters());
 writeAssets(buildId);
-await writeApi();
-writePage("write.html", "write", "ko", { buildId, bundleId: hash(["write.js", "write.css", "write-figure.js", "figure.js", "note.js", "note-frame.js"]) });
+await writeApi(buildId);
+writePage("write.html", "write", "ko", { buildId, bundleId: hash(["write.js", "write.css", "write-figure.js", "figure.js", "note.js", "note-archive.js", "note-frame.js", "search.js"]) });
 writeNoteLibrary();
 writePage("figure.html", "any-figure", "en");
 writeLibrary();
 writeLearn();
+await writeScenes(buildId);
 writeManual();
 writeSearchEntries();
 
 const modules = readdirSync(staging).filter((name) => name.endsWith("_bg.wasm"));
-const inputs = ["site-data.json", "snippets", ...modules.map((name) => name.replace("_bg.wasm", ".js"))];
+const inputs = ["site-data.json", "snippets", "player.mjs", ...modules.map((name) => name.replace("_bg.wasm", ".js"))];
 for (const name of inputs) rmSync(join(staging, name), { recursive: true });
 writeMetadata(staging, baseUrlOrExit());
 if (isRelease && process.env.HIGHWATER_CARDS !== "off") await writeCards(staging);

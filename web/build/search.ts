@@ -91,5 +91,10 @@ function entries(lang: Lang): Entry[] {
 }
 
 export function writeSearchEntries(): void {
-  for (const lang of ["en", "ko"] as const) write(`search/${lang}.json`, JSON.stringify(entries(lang)));
+  for (const lang of ["en", "ko"] as const) {
+    const all = entries(lang);
+    write(`search/${lang}.json`, JSON.stringify(all));
+    // For the Write page's picker, which the embed archive has too.
+    write(`note-search/${lang}.json`, JSON.stringify(all.filter(({ kind }) => kind === "scenario")));
+  }
 }

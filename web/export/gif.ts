@@ -25,7 +25,7 @@ export class GifWriter {
   private readonly encoder = GIFEncoder();
   private previous?: Uint32Array;
 
-  add({ data, width, height }: ImageData, durationMs: number): void {
+  add({ data, width, height }: Pick<ImageData, "data" | "width" | "height">, durationMs: number): void {
     const pixels = new Uint32Array(data.buffer);
     const changed: number[] = [];
     for (let at = 0; at < pixels.length; at += 1) {

@@ -1,9 +1,11 @@
-// HTML with an author's text in it.
+// HTML and Markdown with an author's text in it.
 
 const NAMED_ENTITIES: Record<string, string> = { "&": "&amp;", "<": "&lt;", ">": "&gt;", '"': "&quot;" };
 
 /** Braces and brackets are template syntax in Vue, MDX, Liquid and Tistory. */
 export const escapeHtml = (text: string): string => text.replace(/[&<>"{}[\]`\n]/g, (c) => NAMED_ENTITIES[c] ?? `&#${c.charCodeAt(0)};`);
+
+export const escapeMarkdown = (text: string): string => text.replace(/\s+/g, " ").replace(/[\\`*_{}[\]<>&!|~$"]/g, "\\$&");
 
 export type Attributes = Record<string, string | undefined>;
 

@@ -1,4 +1,4 @@
-// Loads the module, catalogs and scenarios. Each exists as a classic script that calls `highwater.give`.
+// Loads the module, catalogs, scenarios and stored scenes. Each exists as a classic script that calls `highwater.give`.
 
 import init, { installCatalog } from "wasm:player";
 
@@ -36,6 +36,8 @@ function gunzip(base64: string): ReadableStream {
   return new Blob([bytes]).stream().pipeThrough(new DecompressionStream("gzip"));
 }
 
+export const gunzipText = (base64: string): Promise<string> => new Response(gunzip(base64)).text();
+
 async function loadAsset(name: string): Promise<string | ReadableStream> {
   // offline.html has its scenarios in a later script.
   if (!received.has(name) && hasInlineModule()) await new Promise<void>(whenParsed);
@@ -61,10 +63,15 @@ async function fetchModule(): Promise<Response> {
 
 export const loadModule = memoize(async () => init({ module_or_path: await fetchModule() }));
 
+const usableLanguages = new Set<string>();
+
+export const isPlayerLoaded = (lang: string): boolean => usableLanguages.has(lang);
+
 /** Makes `Player` usable in a language. */
 export const loadPlayer = memoize(async (lang: string) => {
   const [catalog] = await Promise.all([loadText(lang), loadModule()]);
   installCatalog(lang, catalog);
+  usableLanguages.add(lang);
 });
 
 /** Whether the site now has another build than this script's, as when a cache has kept the script across a deployment. */

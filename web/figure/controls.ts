@@ -4,14 +4,17 @@ import type { ControlValue } from "wasm:player";
 
 import { button, element } from "./dom.ts";
 
+/** Every control, by its name in a `controls` statement, as an author chooses it. */
+export const CONTROL_NAMES: Record<string, string> = { rf: "replication.factor", min: "min.insync.replicas", unclean: "unclean election", acks: "acks" };
+
 export interface Control {
   root: HTMLElement;
   update: (control: ControlValue) => void;
 }
 
-/** `onChange` gets a setting such as `min=2`, also while a thumb is dragged. */
-export function createControl(control: ControlValue, onChange: (setting: string) => void): Control {
-  const choose = (index: number) => onChange(`${control.name}=${control.positions[index]}`);
+/** `onChange` gets the name and the new value, also while a thumb is dragged. */
+export function createControl(control: ControlValue, onChange: (name: string, value: string) => void): Control {
+  const choose = (index: number) => onChange(control.name, control.positions[index]);
   return control.buttons ? segments(control.label, control.buttons, choose) : slider(control, choose);
 }
 

@@ -1,10 +1,10 @@
 // <highwater-figure>: attributes, loading and the public methods.
 
-import { expandText, type OpenError, Player } from "wasm:player";
+import { type OpenError, type Outline, Player } from "wasm:player";
 
 import pictureCss from "../../crates/figure/src/picture.css";
 import diagramCss from "../../crates/scene/src/diagram.css";
-import { hasInlineModule, loadPlayer, loadText } from "./assets.ts";
+import { isPlayerLoaded, loadPlayer } from "./assets.ts";
 import controlsCss from "./controls.css";
 import { ancestors, button, element, oncePerFrame, styleSheet, whenPageLoaded } from "./dom.ts";
 import figureCss from "./figure.css";
@@ -12,11 +12,11 @@ import type { FigureState, HighwaterFigure } from "./figure.d.ts";
 import { FullScreen } from "./full-screen.ts";
 import hostCss from "./host.css";
 import { containInput, isField } from "./input.ts";
-import type { Source } from "./menu.ts";
+import { type FigureAttributes, openPlayer } from "./open.ts";
 import { Playback } from "./playback.ts";
-import { libraryReference } from "./reference.ts";
-import { base } from "./site.ts";
 import { fitSlide, slideOf } from "./slides.ts";
+import { decodeSource, readSource, readStored, type Source } from "./source.ts";
+import { StoredPlayer } from "./stored/player.ts";
 import { isDark } from "./theme.ts";
 import { unavailableNotice } from "./unavailable.ts";
 import { errorView } from "./view.ts";
@@ -31,25 +31,18 @@ function toOpenError(error: unknown): OpenError {
   return { title: `Highwater: ${error instanceof Error ? error.message : String(error)}`, mistakes: [] };
 }
 
-function decodeSource(encoded: string): string {
-  try {
-    return decodeURIComponent(encoded);
-  } catch (cause) {
-    throw new Error("data-source is not percent-encoded UTF-8", { cause });
-  }
+/** What a figure can open at once: its stored scenes, or else its text with the loaded module. */
+interface Prepared {
+  source: Source;
+  stored?: StoredPlayer;
 }
 
-/** Loads the library figure that a text names. If the library has none, the text is reported as an incomplete scenario. */
-async function resolveReference(source: Source): Promise<Source> {
-  const reference = libraryReference(source.text);
-  if (!reference) return source;
-  return loadText(`scenario-${reference.name}`).then((text) => ({ ...source, text, slug: reference.name, controls: reference.controls }), () => source);
-}
+class ModuleError extends Error {}
 
 export class FigureElement extends HTMLElement implements HighwaterFigure {
   static observedAttributes = ["scenario", "src", "data-source", "data-compressed", "settings", "before", "controls", "data-controls", "lang", "theme"];
 
-  /** Takes presses until the module has loaded. */
+  /** Takes presses until the figure has opened. */
   private readonly earlyNext = button("", () => this.next(), { class: "early" });
   private readonly content = element("slot");
   private readonly placeholder = element("div", { class: "source" }, this.content);
@@ -65,7 +58,7 @@ export class FigureElement extends HTMLElement implements HighwaterFigure {
   private ownText?: string;
   private playback?: Playback;
   /** Set once a figure that has not come into view could open without waiting. */
-  private prefetched?: Source;
+  private prefetched?: Prepared;
   /** Counts loads; only the latest one is shown. */
   private loads = 0;
   /** Commands that arrived during the first load. Undefined once it has ended. */
@@ -111,6 +104,11 @@ export class FigureElement extends HTMLElement implements HighwaterFigure {
     return this.playback?.state ?? null;
   }
 
+  /** For the Write page. */
+  get outline(): Outline | undefined {
+    return this.playback?.outline;
+  }
+
   get loading(): boolean {
     return this.pending !== undefined;
   }
@@ -148,7 +146,7 @@ export class FigureElement extends HTMLElement implements HighwaterFigure {
   }
 
   share(): void {
-    this.whenLoaded(() => void this.playback?.share());
+    this.whenLoaded(() => this.playback?.share());
   }
 
   applyTheme(): void {
@@ -183,6 +181,7 @@ export class FigureElement extends HTMLElement implements HighwaterFigure {
   }
 
   private get language(): Source["lang"] {
+    if (BLOG_LANG) return BLOG_LANG;
     const declared = ancestors(this).find((ancestor) => ancestor.hasAttribute("lang"))?.getAttribute("lang");
     return /^ko(?![a-z])/i.test(declared ?? navigator.language) ? "ko" : "en";
   }
@@ -202,82 +201,62 @@ export class FigureElement extends HTMLElement implements HighwaterFigure {
   /** Prepares for printing. A figure with a poster prints that instead. */
   private async prefetch(): Promise<void> {
     if (this.loads > 0 || !this.isConnected || this.querySelector("img")) return;
-    try {
-      [this.prefetched] = await Promise.all([this.readSource(), loadPlayer(this.language)]);
-    } catch {
-      // load() retries and reports the error when the figure comes into view.
-      this.prefetched = undefined;
-    }
+    // load() retries and reports an error when the figure comes into view.
+    this.prefetched = await this.prepare().catch(() => undefined);
   }
 
   private async load(): Promise<void> {
     this.visibility.disconnect();
     this.applyLanguage();
     const load = ++this.loads;
-    const [source, player] = await Promise.allSettled([this.readSource(), loadPlayer(this.language)]);
+    const [result] = await Promise.allSettled([this.prepare()]);
     if (load !== this.loads) return;
-    if (player.status === "rejected") this.showUnavailable(player.reason, load);
-    else if (source.status === "rejected") this.showError(toOpenError(source.reason), "");
-    else this.tryToOpen(source.value);
+    if (result.status === "fulfilled") this.tryToOpen(result.value);
+    else if (result.reason instanceof ModuleError) this.showUnavailable(result.reason.cause, load);
+    else this.showError(toOpenError(result.reason), "");
     const commands = this.pending ?? [];
     this.pending = undefined;
     for (const command of commands) command();
   }
 
-  /** The scenario in `data-source` or between the tags, else that of a link, else the file in `src`, else one of the library. */
-  private async readSource(): Promise<Source> {
+  private async prepare(): Promise<Prepared> {
     const lang = this.language;
     const text = (this.ownText ?? (decodeSource(this.dataset.source ?? "") || this.textContent)).trim();
     this.content.textContent = text;
-    if (text) return resolveReference({ text, lang });
-    const { compressed } = this.dataset;
-    if (compressed !== undefined) {
-      await loadPlayer(lang);
-      return { text: expandText(compressed, lang), lang };
-    }
-    const src = this.getAttribute("src");
-    if (src) {
-      const response = await fetch(src);
-      if (!response.ok) throw new Error(`${src}: ${response.status}`);
-      return resolveReference({ text: await response.text(), lang });
-    }
-    const slug = this.getAttribute("scenario") ?? "two-crashes";
-    if (!/^[a-z0-9-]+$/.test(slug)) throw new Error(`scenario="${slug}"`);
-    if (this.loads > 0) this.showPoster(`${base}${lang}/${slug}-1.svg`);
-    return { text: await loadText(`scenario-${slug}`), slug, lang };
+    // The module plays whatever was not stored, and reports the errors.
+    const found = isPlayerLoaded(lang) ? undefined : await readStored(this, text, lang).catch(() => undefined);
+    const stored = found && StoredPlayer.open(found.scenes, this.figureAttributes(found.source));
+    if (stored) return { source: found.source, stored };
+    const [source, module] = await Promise.allSettled([found?.source ?? readSource(this, text, lang), loadPlayer(lang)]);
+    if (module.status === "rejected") throw new ModuleError("the module is not available", { cause: module.reason });
+    if (source.status === "rejected") throw source.reason;
+    return { source: source.value };
   }
 
-  /** Shows a library scenario's first scene while the module loads, unless the figure will open with another one. */
-  private showPoster(src: string): void {
-    const isCustomized = ["scene", "moment", "side", "settings", "before"].some((name) => this.hasAttribute(name));
-    if (isCustomized || this.childElementCount > 0 || hasInlineModule() || !this.loading) return;
-    const poster = element("img", { src, alt: "" });
-    poster.style.colorScheme = isDark(this) ? "dark" : "light";
-    this.placeholder.replaceChildren(poster);
-  }
-
-  private tryToOpen(source: Source): void {
-    try {
-      this.open(source);
-    } catch (error) {
-      this.showError(toOpenError(error), source.text);
-    }
-  }
-
-  private open(source: Source): void {
+  private figureAttributes(source: Source): FigureAttributes {
+    const [settings, before, side, scene, moment] = ["settings", "before", "side", "scene", "moment"].map((name) => this.getAttribute(name) ?? undefined);
     // Vue treats `controls` as a boolean attribute and drops its value.
-    const controls = this.getAttribute("controls") ?? this.getAttribute("data-controls") ?? source.controls ?? null;
-    const [scene, moment] = [this.getAttribute("scene"), this.getAttribute("moment")];
-    const player = Player.open(source.text, this.getAttribute("settings") ?? "", controls, source.lang, Boolean(scene) && !moment);
-    if (this.hasAttribute("side")) player.choose(Number(this.getAttribute("side")) - 1);
-    player.compare(this.getAttribute("before"));
-    const playback = new Playback(this, player, source, this.fullScreen);
+    const controls = this.getAttribute("controls") ?? this.getAttribute("data-controls") ?? source.controls;
+    return { settings, before, side, scene, moment, controls };
+  }
+
+  private tryToOpen(prepared: Prepared): void {
+    try {
+      this.open(prepared);
+    } catch (error) {
+      this.showError(toOpenError(error), prepared.source.text);
+    }
+  }
+
+  private open({ source, stored }: Prepared): void {
+    const attributes = this.figureAttributes(source);
+    const playback = new Playback(this, source, this.fullScreen, () => openPlayer(Player, source.text, attributes, source.lang), stored);
     const hadFocus = this.shadowRoot?.activeElement;
     this.playback?.dispose();
     this.playback = playback;
     this.resize();
     this.frame.replaceChildren(...playback.view.children);
-    playback.go(Number(moment ?? scene));
+    playback.go(Number(attributes.moment ?? attributes.scene));
     if (hadFocus) playback.view.focus();
   }
 

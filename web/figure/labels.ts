@@ -1,5 +1,4 @@
 /** The catalog's keys that are bundled with a figure's script, which shows some of them before its module has loaded. */
 export const LABEL_KEYS = [
   "FigureNext", "FigureBack", "FigureAgain", "FigureMore", "FigureTakeOver", "FigureTable", "FigurePicture", "FigureSides", "FigureLost", "FigureStuck",
-  "CopyFor", "CopyBlock", "CopyPicture", "CopyFrame", "CopyCodePen", "CopyLink", "CopyMermaid", "SavePicture", "Copied",
 ] as const;

@@ -1,5 +1,7 @@
 // Recognizes and reads `hw` code blocks in the markup of site generators and syntax highlighters.
 
+import { libraryReference } from "./reference.ts";
+
 /** Marp replaces `pre` with an element of its own. */
 const PRE = "pre, marp-pre";
 const HW = ".language-hw, .lang-hw, code[data-lang=hw], pre[lang=hw]";
@@ -11,6 +13,8 @@ const LANGUAGE_LOST = [
   // Hugo with `guessSyntax`; it guesses the last two from a caption's words.
   "code:is([data-lang=fallback], [data-lang=gdscript3], [data-lang=mysql])",
   ".astro-code[data-language=plaintext]",
+  // Tistory's editor has no such language to choose.
+  "pre[data-ke-type=codeblock]",
   // Hexo.
   "figure.highlight.plaintext",
   // Python-Markdown. Sphinx and Jekyll have the same class, and keep the language on the parent.
@@ -87,9 +91,12 @@ function readBlock(pre: HTMLElement): Block | undefined {
   const around = wrappers(pre);
   const matches = (selector: string) => [code, ...around].some((part) => part.matches(selector));
   const isMarked = matches(HW_ON_BLOCK);
-  if (!isMarked && !(code.textContent.includes("scenario") && matches(LANGUAGE_LOST))) return;
+  // In its Markdown mode, Tistory replaces an unknown language with a guess.
+  const isInBlog = BLOG_LANG !== undefined;
+  if (!isMarked && !(code.textContent.includes("scenario") && (isInBlog || matches(LANGUAGE_LOST)))) return;
   const text = readText(code);
-  if (isMarked ? text.trim() === "" : !isScenario(text)) return;
+  const isFigure = isMarked ? text.trim() !== "" : isScenario(text) || (isInBlog && libraryReference(text) !== undefined);
+  if (!isFigure) return;
   return { container: around.filter((wrapper) => holdsOnly(wrapper, pre)).at(-1) ?? pre, text };
 }
 

@@ -7,17 +7,9 @@ import { button, element } from "./dom.ts";
 import type { FullScreen } from "./full-screen.ts";
 import { MESSAGES } from "./messages.ts";
 import { siteUrl } from "./site.ts";
+import type { Source } from "./source.ts";
 import { isDark } from "./theme.ts";
 import type { View } from "./view.ts";
-
-export interface Source {
-  text: string;
-  /** Set for a scenario of the library. */
-  slug?: string;
-  /** The controls of a block that names a library figure. */
-  controls?: string;
-  lang: "ko" | "en";
-}
 
 export interface Context extends Source {
   player: Player;
@@ -28,7 +20,7 @@ export interface Context extends Source {
 
 const LANGUAGES = { ko: "한국어", en: "English" };
 
-export function workbenchUrl(base: string, { slug, text, lang, player, scene }: Context): string {
+export function workbenchUrl(base: string, { slug, text, lang, player, scene }: Source & { player: Pick<Player, "link">; scene: number }): string {
   return `${base}workbench.html?lang=${lang}#${player.link(scene, slug, text)}`;
 }
 
@@ -40,12 +32,14 @@ function editorUrl(base: string, { text, lang, outline: { settings, before, cont
   return `${base}write.html?lang=${lang}#${new URLSearchParams({ ...choices, text }).toString()}`;
 }
 
-export async function share({ outline, ...figure }: Context, view: View, host: HTMLElement): Promise<void> {
+export async function share(context: Context, view: View, host: HTMLElement): Promise<void> {
+  const { outline, ...figure } = context;
+  const base = siteUrl();
   const { title, side, settings, before } = outline;
   const compressed = compressText(figure.text);
   const controls = outline.controls.map(({ name }) => name).join();
   try {
-    await openShare({ kind: "figure", ...figure, title, side, settings, before, controls, compressed }, { base: siteUrl(), dark: isDark(host) });
+    await openShare({ kind: "figure", ...figure, title, side, settings, before, controls, compressed, editorUrl: base && editorUrl(base, context) }, { base, dark: isDark(host) });
   } catch {
     view.openPanel([element("p", { class: "wide", role: "alert", tabindex: "-1" }, MESSAGES[figure.lang].notLoaded)]);
   }
@@ -98,7 +92,10 @@ export function menu(context: Context, view: View, host: HTMLElement, fullScreen
     ...links.map(([href, label]) => tabLink(href, label, lang, view)),
     ...fullScreenItem(context, view, fullScreen),
     button(labels.FigureTable, showTable),
-    button(LANGUAGES[other], () => host.setAttribute("lang", other), { lang: other }),
-    button(MESSAGES[lang].share, () => share(context, view, host), { "aria-haspopup": "dialog" }),
+    // A blog's script has one language, and no other file.
+    ...BLOG_LANG ? [] : [
+      button(LANGUAGES[other], () => host.setAttribute("lang", other), { lang: other }),
+      button(MESSAGES[lang].share, () => share(context, view, host), { "aria-haspopup": "dialog" }),
+    ],
   ];
 }

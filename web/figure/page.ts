@@ -11,11 +11,14 @@ const isFramed = window.self !== window.top;
 if (isFramed) page.classList.add("framed");
 if (page.hasAttribute("data-any-language")) page.lang = parameters.get("lang") ?? preferredLanguage();
 
-document.head.append(
-  canFetch
-    ? element("link", { rel: "preload", as: "fetch", crossorigin: "", href: moduleUrl })
-    : element("link", { rel: "preload", as: "script", href: assetUrl("engine") }),
-);
+// Such a figure has no stored scenes.
+if (["text", "z", "before"].some((name) => parameters.has(name))) {
+  document.head.append(
+    canFetch
+      ? element("link", { rel: "preload", as: "fetch", crossorigin: "", href: moduleUrl })
+      : element("link", { rel: "preload", as: "script", href: assetUrl("engine") }),
+  );
+}
 
 whenParsed(() => {
   const figure = document.querySelector("highwater-figure");

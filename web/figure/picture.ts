@@ -1,8 +1,7 @@
 // Draws and animates a figure's SVG.
 
-import type { Player } from "wasm:player";
-
 import { element } from "./dom.ts";
+import type { ScenePlayer } from "./stored/player.ts";
 
 /** The marks that the keyboard can reach. */
 const FOCUSABLE = ".flag-hw, .c:has(.lost), .replicas";
@@ -11,20 +10,27 @@ const runOf = (part: Element) => part.closest("[data-run]")?.getAttribute("data-
 
 const cssTransform = (svgTransform: string) => svgTransform.replace(/\((-?\d+) (-?\d+)\)/, "($1px, $2px)");
 
+interface Listeners {
+  /** Gets the mark of the number or record that was clicked or activated by key. */
+  press: (mark: string, isBefore: boolean) => void;
+  close: () => void;
+  toggleReplicas: () => void;
+  drawn: (width: number, height: number) => void;
+}
+
 export class Picture {
   readonly root = element("div", { class: "picture" });
 
-  /** `onPress` gets the mark of the number or record that was clicked or activated by key. */
-  constructor(private readonly player: Player, onPress: (mark: string, isBefore: boolean) => void, onClose: () => void, onReplicas: () => void) {
+  constructor(private player: ScenePlayer, private readonly listeners: Listeners) {
     const press = (event: Event) => {
       const target = event.target as Element;
       const mark = target.closest("[data-mark]")?.getAttribute("data-mark");
       if (!mark && !target.closest(".close, .replicas")) return;
       event.preventDefault();
       event.stopPropagation();
-      if (mark) onPress(mark, runOf(target) === "before");
-      else if (target.closest(".close")) onClose();
-      else onReplicas();
+      if (mark) listeners.press(mark, runOf(target) === "before");
+      else if (target.closest(".close")) listeners.close();
+      else listeners.toggleReplicas();
     };
     this.root.addEventListener("click", press);
     this.root.addEventListener("keydown", (event) => ["Enter", " "].includes(event.key) && press(event));
@@ -45,6 +51,17 @@ export class Picture {
       mark.setAttribute("tabindex", "0");
       mark.setAttribute("aria-label", mark.textContent);
     }
+    this.listeners.drawn(width, height);
+  }
+
+  /** Draws the same step with another player. A mark keeps the focus. */
+  usePlayer(player: ScenePlayer): void {
+    this.player = player;
+    if (!this.drawn) return;
+    const marks = () => [...this.root.querySelectorAll<SVGElement>(FOCUSABLE)];
+    const focused = marks().findIndex((mark) => mark.matches(":focus"));
+    this.draw(this.drawn.scene, this.drawn.step, this.drawn.compared);
+    if (focused >= 0) marks().at(focused)?.focus({ preventScroll: true });
   }
 
   /** The caption is about the new run, so a picture that has to scroll begins there if that run would be mostly hidden. */

@@ -30,6 +30,8 @@ declare module "wasm:player" {
     positions: string[];
     /** The text of a button for each value. A number has none, and gets a slider. */
     buttons?: string[];
+    /** Whether it changes the setting of the switch, which is then left out. */
+    replacesSwitch: boolean;
   }
 
   export interface Scene {
@@ -46,6 +48,11 @@ declare module "wasm:player" {
     premise?: string;
     text: string;
     choices: string[];
+  }
+
+  export interface Feedback {
+    correct: boolean;
+    text: string;
   }
 
   export interface OpenError {
@@ -84,10 +91,11 @@ declare module "wasm:player" {
     explain(scene: number, mark: string, isBefore: boolean): { sentences: string[]; rule: string } | undefined;
     causeDiagrams(width: number): { heading?: string; svg: string }[];
     question(scene: number): Question | undefined;
-    judge(scene: number, choice: number): { correct: boolean; text: string } | undefined;
+    judge(scene: number, choice: number): Feedback | undefined;
     sequence(): string;
     table(scene: number): string;
     query(scene: number): string;
+    withControls(text: string, names: string): string;
     still(scene: number, theme: Theme | "auto", narrow?: boolean): string;
     animated(theme: Theme | "auto", narrow?: boolean): string;
     frames(theme: Theme, narrow?: boolean): Frame[] | StepLimit;
@@ -97,5 +105,5 @@ declare module "wasm:player" {
   /** @throws {OpenError} */
   export function expandText(value: string, lang: string): string;
   export function installCatalog(lang: string, catalog: string): void;
-  export default function init(options: { module_or_path: Response | URL }): Promise<unknown>;
+  export default function init(options: { module_or_path: Response | URL | BufferSource }): Promise<unknown>;
 }

@@ -14,7 +14,7 @@ export const moduleUrl = `${base}${FIGURE_MODULE}_bg.wasm?${BUILD_ID}`;
 
 export const assetUrl = (name: string): string => `${base}figure/${name}.js?${BUILD_ID}`;
 
-const isSingleFile = document.currentScript?.id === RUNTIME_ID;
+const isSingleFile = document.currentScript?.id === RUNTIME_ID || BLOG_LANG !== undefined;
 
-/** Where the playground and the editor are. A single file has them only if it names a site. */
+/** Where the playground and the editor are. A single file has them only if its page names a site. */
 export const siteUrl = (): string | undefined => (isSingleFile ? document.documentElement.dataset.site : base);

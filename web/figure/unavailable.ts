@@ -11,10 +11,14 @@ async function reloadWithNewScript(): Promise<void> {
   location.reload();
 }
 
-export async function unavailableNotice(lang: "ko" | "en", retry: () => void): Promise<HTMLElement> {
+/** The reason with a button to try again, or else the advice to load the site's newer script. */
+export async function retryOffer(lang: "ko" | "en", reason: string, retry: () => void): Promise<HTMLElement[]> {
   const messages = MESSAGES[lang];
-  const content = (await isOutdated())
-    ? [element("span", {}, messages.updated), button(messages.reload, reloadWithNewScript)]
-    : [element("span", {}, messages.unavailable), button(messages.retry, retry)];
+  if (await isOutdated()) return [element("span", {}, messages.updated), button(messages.reload, reloadWithNewScript)];
+  return [element("span", {}, reason), button(messages.retry, retry)];
+}
+
+export async function unavailableNotice(lang: "ko" | "en", retry: () => void): Promise<HTMLElement> {
+  const content = await retryOffer(lang, MESSAGES[lang].unavailable, retry);
   return element("p", { class: "unavailable", role: "alert" }, ...content);
 }

@@ -1,6 +1,6 @@
 // The DOM around a figure's picture: title, switch, caption and buttons.
 
-import type { OpenError, Outline, Question } from "wasm:player";
+import type { ControlValue, OpenError, Outline, Question } from "wasm:player";
 
 import { type Control, createControl } from "./controls.ts";
 import { button, type Content, element } from "./dom.ts";
@@ -11,8 +11,8 @@ interface Actions {
   next: () => unknown;
   back: () => void;
   choose: (side: number) => void;
-  reconfigure: (setting: string) => void;
-  menu: () => HTMLElement[];
+  reconfigure: (name: string, value: string) => void;
+  openMenu: () => void;
   exitFullScreen: () => void;
 }
 
@@ -22,6 +22,7 @@ export class View {
   private readonly dots = element("div", { class: "dots", role: "img" });
   private readonly panel = element("div", { class: "panel", hidden: "" });
   private readonly notice = element("p", { class: "notice", role: "status" });
+  private readonly status = element("p", { class: "status", role: "status" });
   private readonly controls: Control[];
   private readonly sides: HTMLButtonElement[];
   private readonly back: HTMLButtonElement;
@@ -29,7 +30,7 @@ export class View {
   private readonly more: HTMLButtonElement;
 
   constructor({ title, sides, controls }: Outline, picture: HTMLElement, private readonly labels: Labels, actions: Actions) {
-    const toggleMenu = () => (this.panel.hidden ? this.openPanel(actions.menu()) : this.closePanel());
+    const toggleMenu = () => (this.panel.hidden ? actions.openMenu() : this.closePanel());
     this.sides = sides.map((name, side) => button(name, () => actions.choose(side)));
     this.back = button("❮", actions.back, { "aria-label": labels.FigureBack });
     this.next = button("", actions.next, { class: "go" });
@@ -40,20 +41,19 @@ export class View {
     this.children = [
       element("header", {}, element("h3", { title }, title), group, this.more, button("✕", actions.exitFullScreen, { class: "exit", "aria-label": labels.exitFullScreen })),
       picture,
-      this.notice,
+      element("div", {}, this.status, this.notice),
       this.caption,
       element("footer", controls.length > 0 ? { class: "with-controls" } : {}, this.back, this.dots, sliders, this.next),
       this.panel,
     ];
   }
 
-  /** Updates the controls for a scene of the selected side. `change` says what the last slider move did. */
-  update({ scenes, side, controls }: Outline, current: number, change?: string): void {
+  /** Updates the notice and the buttons for a scene of the selected side. `change` says what the last slider move did. */
+  update({ scenes, side }: Outline, current: number, change?: string): void {
     const { labels } = this;
     const { label, lost, warning, lead, rest } = scenes[current];
     this.notice.textContent = [change === lead + rest ? "" : change, warning].filter(Boolean).join(" ");
     this.notice.classList.toggle("warning", warning !== undefined);
-    this.controls.forEach((control, index) => control.update(controls[index]));
     this.dots.setAttribute("aria-label", lost ? `${label}, ${labels.FigureLost}` : label);
     this.dots.replaceChildren(...scenes.map((scene, index) => {
       const dot = element("i");
@@ -67,6 +67,15 @@ export class View {
     this.next.textContent = current + 1 < scenes.length ? `${labels.FigureNext} ❯` : `↺ ${labels.FigureAgain}`;
     this.sides.forEach((choice, index) => choice.setAttribute("aria-pressed", String(index === side)));
     this.closePanel();
+  }
+
+  updateControls(values: ControlValue[]): void {
+    this.controls.forEach((control, index) => control.update(values[index]));
+  }
+
+  /** What the figure waits for, or what it could not load. */
+  setStatus(...content: Content[]): void {
+    this.status.replaceChildren(...content);
   }
 
   setCaption(...content: Content[]): void {

@@ -12,6 +12,9 @@ export function decoded(address: string): string {
   }
 }
 
+/** The file that an image's address names. */
+export const localPath = (src: string): string => decoded(src.replace(/[?#].*/, "")).replaceAll("\\", "/");
+
 export class Addresses {
   /** The ids that links can point to. */
   readonly anchors = new Set(["", "top"]);
@@ -22,7 +25,7 @@ export class Addresses {
   /** The address that replaces `src`. A missing image has none. */
   image(src: string, line: number, isWikiLink = false): string | undefined {
     if (/^data:/i.test(src)) return src;
-    if (!/^(https?:)?\/\//i.test(src)) return this.include(decoded(src.replace(/[?#].*/, "")).replaceAll("\\", "/"), line, isWikiLink);
+    if (!/^(https?:)?\/\//i.test(src)) return this.include(localPath(src), line, isWikiLink);
     this.warn(line, "remoteImage", src);
     return src.replace(/^\/\//, "https://");
   }

@@ -5,7 +5,7 @@ import type { MarkdownIt, StateCore, Token } from "markdown-it";
 import type { Reporter } from "./problems.ts";
 
 /** `[//]: # (text)` is a common way to write a comment. */
-const COMMENT_DEFINITION = /\]:\s*(#|<>)(\s|$)/;
+export const COMMENT_DEFINITION = /\]:\s*(#|<>)(\s|$)/;
 
 export const cellsOf = (row: string): string[] => row.replace(/^[\s>]*\|?/, "").split(/(?<!\\)\|/);
 

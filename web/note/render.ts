@@ -1,4 +1,4 @@
-// Renders a Markdown note, for `highwater html` and for the Write page. The caller provides images and figures.
+// Renders a Markdown note, for the npm package and for the Write page. The caller provides images and figures.
 
 import type { Token } from "markdown-it";
 
@@ -13,7 +13,8 @@ import { HtmlFilter } from "./html.ts";
 import { parser } from "./markdown.ts";
 import { countLineBreaks, lineCounter, NoteError, type NoteProblem, type Reporter } from "./problems.ts";
 import { type MappedText, rewrite, type Rule } from "./rewrite.ts";
-import { frontMatterOf, languageOf, metaOf } from "./syntax.ts";
+import { frontMatterOf, languageOf, metaOf, PART_MARK } from "./syntax.ts";
+import { toMarkdown } from "./to-markdown.ts";
 import { markLongCells, nameHeadings, prepareToken, textOf, walk } from "./tokens.ts";
 
 const MAX_FIGURES = 200;
@@ -38,8 +39,12 @@ export interface Note {
   /** The `hw` blocks that are not within a comment. */
   blocks: Block[];
   problems: NoteProblem[];
-  /** `figures` has the HTML of each block. */
-  toHtml: (figures: string[]) => string;
+  /** `figures` has the HTML of each block. With `hasMarks`, a `PART_MARK` precedes each top-level part of the text. */
+  toHtml: (figures: string[], hasMarks?: boolean) => string;
+  /** The line at which each of those parts begins. */
+  partLines: number[];
+  /** `pictures` has a line of Markdown for each block. Call it before `toHtml`, which replaces the blocks. */
+  toMarkdown: (pictures: string[]) => string;
 }
 
 type Reporters = Record<"warn" | "fail", Reporter>;
@@ -78,6 +83,7 @@ function parse(source: string, { name, isInVault = false, defaultLang, breaks, f
   if (blocks.length > MAX_FIGURES) throw new NoteError(blocks[MAX_FIGURES].line, "tooManyFigures", String(MAX_FIGURES));
 
   let imageBytes = 0;
+  const images = new Map<string, string>();
   const addresses = new Addresses((path, index, isWikiLink) => {
     let image;
     try {
@@ -88,6 +94,7 @@ function parse(source: string, { name, isInVault = false, defaultLang, breaks, f
     }
     imageBytes += image.bytes;
     if (imageBytes > MAX_IMAGE_MEGABYTES * 1e6) throw new NoteError(lines[index], "imagesTooLarge", String(MAX_IMAGE_MEGABYTES));
+    images.set(path, image.url);
     return image.url;
   }, warn);
 
@@ -106,14 +113,19 @@ function parse(source: string, { name, isInVault = false, defaultLang, breaks, f
   const prose = tokens.map(textOf).join("");
   const title = fields.title ?? (isInVault ? name : undefined);
   const heading = headings.at(0);
-  const head = title && !(heading?.tag === "h1" && heading.text === title) ? `${tag("h1", {}, escapeHtml(title))}\n` : "";
+  const addedTitle = heading?.tag === "h1" && heading.text === title ? undefined : title;
+  const head = addedTitle ? `${tag("h1", {}, escapeHtml(addedTitle))}\n` : "";
+  const parts = tokens.filter(({ level, map, hidden }) => level === 0 && map && !hidden);
   return {
     lang: fields.lang ?? (prose ? languageOf(prose) : defaultLang ?? languageOf(text)),
     title: title ?? (heading?.text || name),
     blocks,
-    toHtml(figures) {
+    partLines: parts.map(({ map }) => lines[map?.[0] ?? 0]),
+    toMarkdown: (pictures) => toMarkdown({ text, tokens, images, title: addedTitle }, pictures),
+    toHtml(figures, hasMarks = false) {
       fences.forEach((fence, index) => Object.assign(fence, { type: "html_block", content: `${figures[index]}\n` }));
-      return head + parser.renderer.render(tokens, { ...parser.options, breaks: breaks ?? false }, {});
+      const [marked, mark] = [new Set(hasMarks ? parts : []), parser.parse(`<!--${PART_MARK}-->`, {})];
+      return head + parser.renderer.render(tokens.flatMap((token) => (marked.has(token) ? [...mark, token] : token)), { ...parser.options, breaks: breaks ?? false }, {});
     },
   };
 }
@@ -130,6 +142,6 @@ export function renderNote(source: string, options: NoteOptions): Note {
   } catch (error) {
     if (!(error instanceof NoteError)) throw error;
     const { line, kind, text } = error;
-    return { lang: "en", title: options.name, blocks: [], problems: [{ line, severity: "error", kind, text }], toHtml: () => "" };
+    return { lang: "en", title: options.name, blocks: [], problems: [{ line, severity: "error", kind, text }], partLines: [], toHtml: () => "", toMarkdown: () => "" };
   }
 }

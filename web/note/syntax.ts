@@ -1,5 +1,8 @@
 // Recognizes notes and their parts without a Markdown parser.
 
+/** The text of the comments by which the preview finds the place of a line. */
+export const PART_MARK = "part";
+
 export const isMarkdown = (path: string): boolean => /\.(md|mdx|markdown|mdown|mkd|qmd|rmd)$/i.test(path);
 
 /** Whether a text is Markdown and not a scenario. A heading alone is not enough, because it looks like a comment. */
@@ -31,6 +34,13 @@ export const frontMatterOf = (source: string): string => new RegExp(FRONT_MATTER
 export function metaOf(info: string): string | undefined {
   if (/^\s*\{\s*(?:#\S+\s+)?\.hw[\s}]/.test(info)) return "";
   return /^\s*(?:\{code(?:-block)?\}\s+)?hw(?=$|[\s{:,])(.*)/i.exec(info)?.[1].trim();
+}
+
+/** A Markdown code block that no backticks in the text can end. */
+export function fenced(info: string, text: string): string {
+  const longest = (text.match(/`+/g) ?? []).reduce((length, run) => Math.max(length, run.length), 2);
+  const fence = "`".repeat(longest + 1);
+  return `${fence}${info}\n${text.trim()}\n${fence}\n`;
 }
 
 /** A Korean text about Kafka has many Latin letters, and an English one may quote a Korean word. */

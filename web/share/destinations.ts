@@ -1,82 +1,87 @@
-// What each destination accepts. docs/writing.md has the reasons.
+// The ways to publish at each destination. docs/writing.md has the reasons.
 
 import type { Messages } from "./messages.ts";
 
 export type FileType = "gif" | "png" | "svg" | "animatedSvg";
 
-
 /** These load Highwater from a site, so they are offered only if readers can reach one. */
 const HOSTED_FORMS = ["link", "frameLink", "frame", "element", "block", "markdownLink"] as const;
+/** These set up a blog's skin, and need a site that has its script. */
+const BLOG_FORMS = ["blogScript", "skinSnippet", "blogBlock"] as const;
 export type HostedForm = (typeof HOSTED_FORMS)[number];
+export type BlogForm = (typeof BLOG_FORMS)[number];
 export type LocalForm = "html" | "fileFrame" | "markdownPicture" | "mermaid" | FileType[];
 
 export const isHosted = (form: Step["form"]): form is HostedForm => HOSTED_FORMS.some((hosted) => hosted === form);
 
+export const isForBlog = (form: Step["form"]): form is BlogForm => BLOG_FORMS.some((blog) => blog === form);
+
 /** An instruction, with the text to copy or the files to download. */
 export interface Step {
   instruction: keyof Messages;
-  form: HostedForm | LocalForm;
-  /** Offered only in place of the hosted forms. */
-  isFallback?: true;
-  /** An alternative is folded under this label. */
-  alternative?: FigureLabel;
+  form: HostedForm | BlogForm | LocalForm;
+  /** Its way also works without it. */
+  isOptional?: true;
+}
+
+export interface Way {
+  name: keyof Messages;
+  steps: Step[];
 }
 
 export interface Destination {
   name: keyof Messages;
-  steps: Step[];
+  /** The first that is possible is the recommended one. */
+  ways: Way[];
   /** Whether the tests follow these steps. Nothing is posted on a service. */
   isTested?: true;
 }
 
-const PICTURE: Step = { instruction: "picture", form: ["gif", "png"] };
-const ATTACHMENT: Step = { instruction: "htmlAttach", form: "html", isFallback: true };
+const way = (name: keyof Messages, instruction: keyof Messages, form: Step["form"], ...more: Step[]): Way => ({ name, steps: [{ instruction, form }, ...more] });
+
+const PICTURE = way("wayPicture", "picture", ["gif", "png"]);
+const ATTACHMENT = way("wayFile", "htmlAttach", "html");
 
 export const DESTINATIONS: Destination[] = [
-  { name: "link", steps: [{ instruction: "linkCopy", form: "link" }, { instruction: "htmlSend", form: "html" }], isTested: true },
-  { name: "tistory", steps: [{ instruction: "tistoryFrame", form: "frame" }, PICTURE, ATTACHMENT] },
+  { name: "link", ways: [way("wayLink", "linkCopy", "link"), way("wayFile", "htmlSend", "html")], isTested: true },
+  {
+    name: "tistory",
+    ways: [
+      way("waySkin", "tistoryFile", "blogScript", { instruction: "tistorySkin", form: "skinSnippet" }, { instruction: "tistoryBlock", form: "blogBlock" }),
+      way("wayFrame", "tistoryFrame", "frame"),
+      PICTURE,
+      ATTACHMENT,
+    ],
+  },
   {
     name: "velog",
-    steps: [
-      { instruction: "velogPicture", form: ["gif", "png"] },
-      { instruction: "linkBelow", form: "markdownLink" },
-      { instruction: "velogCodePen", form: "element", alternative: "CopyCodePen" },
+    ways: [
+      way("wayPicture", "velogPicture", ["gif", "png"], { instruction: "linkBelow", form: "markdownLink", isOptional: true }),
+      way("wayCodePen", "velogCodePen", "element"),
     ],
   },
-  { name: "notion", steps: [{ instruction: "notionEmbed", form: "frameLink" }, PICTURE, ATTACHMENT] },
-  { name: "obsidian", steps: [PICTURE, { instruction: "obsidianFrame", form: "frame" }, ATTACHMENT] },
-  {
-    name: "naver",
-    steps: [
-      { instruction: "naverPicture", form: ["gif", "png"] },
-      { instruction: "linkBelow", form: "link" },
-    ],
-  },
+  { name: "notion", ways: [way("wayEmbed", "notionEmbed", "frameLink"), PICTURE, ATTACHMENT] },
+  { name: "obsidian", ways: [PICTURE, way("wayFrame", "obsidianFrame", "frame"), ATTACHMENT] },
+  { name: "naver", ways: [way("wayPicture", "naverPicture", ["gif", "png"], { instruction: "linkBelow", form: "link", isOptional: true })] },
   {
     name: "github",
-    steps: [
-      { instruction: "githubPicture", form: ["animatedSvg"] },
-      { instruction: "githubMarkdown", form: "markdownPicture" },
-      { instruction: "githubMermaid", form: "mermaid", alternative: "CopyMermaid" },
+    ways: [
+      way("wayPicture", "githubPicture", ["animatedSvg"], { instruction: "githubMarkdown", form: "markdownPicture" }),
+      way("wayMermaid", "githubMermaid", "mermaid"),
     ],
   },
   {
     name: "site",
     isTested: true,
-    steps: [
-      { instruction: "siteFile", form: "html", isFallback: true },
-      { instruction: "siteFileFrame", form: "fileFrame", isFallback: true },
-      { instruction: "siteElement", form: "element" },
-      { instruction: "siteBlock", form: "block", alternative: "CopyBlock" },
-      { instruction: "siteFrame", form: "frame", alternative: "CopyFrame" },
+    ways: [
+      way("wayElement", "siteElement", "element"),
+      way("wayBlock", "siteBlock", "block"),
+      way("wayFrame", "siteFrame", "frame"),
+      way("wayFile", "siteFile", "html", { instruction: "siteFileFrame", form: "fileFrame" }),
     ],
   },
   {
     name: "slides",
-    steps: [
-      { instruction: "slidesPicture", form: ["png", "gif", "svg"] },
-      { instruction: "slidesFile", form: "html" },
-      { instruction: "slidesFrame", form: "frame", alternative: "CopyFrame" },
-    ],
+    ways: [way("wayPicture", "slidesPicture", ["png", "gif", "svg"]), way("wayFile", "slidesFile", "html"), way("wayFrame", "slidesFrame", "frame")],
   },
 ];

@@ -1,15 +1,15 @@
-// The Share dialog: a list of destinations, and the steps for the chosen one.
+// The Share dialog: it asks for the destination, and shows the ways to publish there.
 
+import { CONTROL_NAMES } from "../figure/controls.ts";
 import { button, element, styleSheet } from "../figure/dom.ts";
 import { AddressField } from "./address-field.ts";
+import { makeFigureLink } from "./blog.ts";
 import { type Destination, DESTINATIONS } from "./destinations.ts";
 import css from "./dialog.css";
 import { MESSAGES, type Messages } from "./messages.ts";
 import { Steps, warning } from "./steps.ts";
 import type { Page, Subject } from "./subject.ts";
 import { format } from "./text.ts";
-
-const CONTROLS: Record<string, string> = { rf: "replication.factor", min: "min.insync.replicas", unclean: "unclean election", acks: "acks" };
 
 const sheet = styleSheet(css);
 
@@ -21,7 +21,7 @@ export class ShareDialog {
   private readonly dialog = element("dialog", { "aria-labelledby": "title" });
   private readonly steps: Steps;
   private readonly atMoment = element("input", { type: "checkbox" });
-  private readonly boxes = Object.keys(CONTROLS).map((value) => element("input", { type: "checkbox", value }));
+  private readonly boxes = Object.keys(CONTROL_NAMES).map((value) => element("input", { type: "checkbox", value }));
   private readonly sliders: HTMLElement;
   private readonly address: AddressField;
   private readonly messages: Messages;
@@ -40,7 +40,7 @@ export class ShareDialog {
     this.address = new AddressField(page.base, subject.lang, () => this.update());
     dialog.lang = subject.lang;
     dialog.classList.toggle("dark", page.dark);
-    const list = element("div", { class: "destinations", role: "radiogroup", "aria-label": this.messages.destination });
+    const list = element("div", { class: "destinations", role: "radiogroup", "aria-labelledby": "title" });
     list.append(...DESTINATIONS.map((destination) => this.choice(destination)));
     const body = element("div", { class: "body" }, this.state(), this.sliders, this.scriptWarning(), this.steps.root, this.address.root);
     dialog.append(this.header(), list, body);
@@ -69,7 +69,7 @@ export class ShareDialog {
 
   private header(): HTMLElement {
     const close = button("✕", () => this.dialog.close(), { "aria-label": this.messages.close });
-    return element("header", {}, element("h2", { id: "title" }, this.messages.share), element("span", {}, this.subject.title), close);
+    return element("header", {}, element("h2", { id: "title" }, this.messages.destination), element("span", {}, this.subject.title), close);
   }
 
   private choice(destination: Destination): HTMLElement {
@@ -94,6 +94,7 @@ export class ShareDialog {
       settings.push(subject.player.outline().sides[subject.side]);
     }
     state.append(...settings.filter(Boolean).map((setting) => element("code", {}, setting)));
+    if (subject.kind === "run") state.append(makeFigureLink(subject));
     this.atMoment.addEventListener("change", () => this.update());
     return state;
   }
@@ -112,7 +113,7 @@ export class ShareDialog {
   }
 
   private controls(): HTMLElement {
-    const labels = this.boxes.map((box) => element("label", {}, box, CONTROLS[box.value]));
+    const labels = this.boxes.map((box) => element("label", {}, box, CONTROL_NAMES[box.value]));
     const { sliders } = this.messages;
     return element("div", { class: "state sliders", role: "group", "aria-label": sliders }, element("b", {}, sliders), ...labels);
   }

@@ -1,6 +1,7 @@
 // The texts that the Share dialog offers. An author's text is escaped for each of them.
 
-import { type Attributes, escapeHtml, present, tag } from "../export/markup.ts";
+import { type Attributes, escapeHtml, escapeMarkdown, present, tag } from "../export/markup.ts";
+import { fenced } from "../note/syntax.ts";
 import { withLength } from "./length.ts";
 import type { OpenFigure } from "./player.ts";
 import type { SharedRun, Subject } from "./subject.ts";
@@ -22,8 +23,6 @@ export interface Target extends Choices {
 
 /** 430 px, or 560 px in a column where a figure uses its narrow layout. An inline style can't have a container query. */
 const FRAME_STYLE = "border:0;max-width:768px;height:clamp(430px,(520px - 100cqw)*999,560px)";
-
-const escapeMarkdown = (text: string) => text.replace(/\s+/g, " ").replace(/[\\`*_{}[\]<>&!|~$"]/g, "\\$&");
 
 const markdownUrl = (url: string) => url.replaceAll("(", "%28").replaceAll(")", "%29");
 
@@ -67,13 +66,6 @@ export function customElement(target: Target): string {
   }
   const source = subject.slug ? { scenario: subject.slug } : { "data-source": encodeURIComponent(subject.text) };
   return `${script(`${base}figure.js`)}\n${tag("highwater-figure", { ...figureState(target), ...source })}`;
-}
-
-/** A Markdown code block that no backticks in the text can end. */
-export function fenced(info: string, text: string): string {
-  const longest = (text.match(/`+/g) ?? []).reduce((length, run) => Math.max(length, run.length), 2);
-  const fence = "`".repeat(longest + 1);
-  return `${fence}${info}\n${text.trim()}\n${fence}\n`;
 }
 
 /** Only the plugins read options, and some generators don't take a fence with options for a code block. */

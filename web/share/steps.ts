@@ -1,10 +1,12 @@
-// The steps for one destination, each with its snippet or its files.
+// The ways to publish at one destination. Each step has its snippet or its files.
 
 import type { Player } from "wasm:player";
 
 import { element } from "../figure/dom.ts";
+import { fenced } from "../note/syntax.ts";
+import { blogStep } from "./blog.ts";
 import { copyField } from "./copy.ts";
-import { type Destination, type HostedForm, isHosted, type LocalForm, type Step } from "./destinations.ts";
+import { type Destination, type HostedForm, isForBlog, isHosted, type LocalForm, type Step, type Way } from "./destinations.ts";
 import { fileButtons, fileName, pictureStem } from "./files.ts";
 import { MESSAGES, type Messages } from "./messages.ts";
 import { openBothSides, type OpenFigure, openFigure } from "./player.ts";
@@ -28,6 +30,8 @@ export class Steps {
   private loadedPlayer?: typeof Player;
   private figure?: OpenFigure;
   private bothSides?: OpenFigure;
+  /** The other ways that the author has unfolded. They stay open when a choice changes. */
+  private readonly unfolded = new Set<Way>();
   /** Aborted when the steps are replaced. */
   private shown = new AbortController();
 
@@ -45,10 +49,18 @@ export class Steps {
     }, { signal: this.shown.signal });
     const hasLibrary = base === this.page.base && !("highwaterEmbedOnly" in globalThis);
     const target = base ? { ...choices, base, hasLibrary } : undefined;
-    const steps = destination.steps.filter(({ form, isFallback }) => (target ? !isFallback : !isHosted(form)));
-    this.hasControls = steps.some(({ form }) => form === "html") || (target !== undefined && this.subject.kind === "figure");
-    const evidence = element("small", {}, this.messages[destination.isTested ? "tried" : "notTried"]);
-    this.root.replaceChildren(...steps.map((step) => this.step(step, choices, target)), evidence);
+    const isPossible = ({ form }: Step) => (isHosted(form) ? target !== undefined : !isForBlog(form) || this.page.base !== undefined);
+    const [recommended, ...others] = destination.ways.filter(({ steps }) => steps.every((step) => step.isOptional ?? isPossible(step)));
+    const stepsOf = ({ steps }: Way) => steps.filter(isPossible).map((step) => this.step(step, choices, target));
+    const forms = [recommended, ...others].flatMap(({ steps }) => steps.filter(isPossible)).map(({ form }) => form);
+    this.hasControls = forms.some((form) => form === "html" || (isHosted(form) && this.subject.kind === "figure"));
+    const { messages } = this;
+    this.root.replaceChildren(
+      element("h3", {}, element("span", {}, messages.recommended), " ", messages[recommended.name]),
+      ...stepsOf(recommended),
+      element("small", {}, messages[destination.isTested ? "tried" : "notTried"]),
+      ...others.length > 0 ? [element("div", {}, element("h3", {}, messages.otherWays), ...others.map((way) => this.folded(way, () => stepsOf(way))))] : [],
+    );
   }
 
   dispose(): void {
@@ -57,10 +69,22 @@ export class Steps {
     if (this.subject.kind === "run") this.figure?.player.free();
   }
 
-  private step({ instruction, form, alternative }: Step, choices: Choices, target?: Target): HTMLElement {
+  private folded(way: Way, steps: () => HTMLElement[]): HTMLElement {
+    const details = element("details", {}, element("summary", {}, this.messages[way.name]));
+    details.addEventListener("toggle", () => {
+      if (details.open) this.unfolded.add(way);
+      else this.unfolded.delete(way);
+      if (details.isConnected && details.childElementCount === 1) details.append(...steps());
+    });
+    details.open = this.unfolded.has(way);
+    return details;
+  }
+
+  private step({ instruction, form }: Step, choices: Choices, target?: Target): HTMLElement {
     const { messages, subject, shown: { signal } } = this;
     const content = element("div", {}, element("progress", { "aria-label": messages.rendering }));
     const fill = async () => {
+      if (isForBlog(form)) return content.replaceChildren(blogStep(form, choices, this.page.base ?? ""));
       if (subject.kind === "run" && !this.loadedPlayer && !isHosted(form)) {
         this.loadedPlayer = await subject.loadPlayer(content, subject.lang);
         if (signal.aborted) return;
@@ -71,14 +95,8 @@ export class Steps {
         content.replaceChildren(warning(format(messages.failed, { reason: String(error) })));
       }
     };
-    const children = [element("p", {}, ...withCode(messages[instruction])), content];
-    if (!alternative) {
-      void fill();
-      return element("section", {}, ...children);
-    }
-    const details = element("details", {}, element("summary", {}, FIGURE_LABELS[this.subject.lang][alternative]), ...children);
-    details.addEventListener("toggle", () => void fill(), { once: true });
-    return details;
+    void fill();
+    return element("section", {}, element("p", {}, ...withCode(messages[instruction])), content);
   }
 
   private hosted(form: HostedForm, target?: Target): HTMLElement[] {
@@ -102,7 +120,7 @@ export class Steps {
     const figure = (this.figure ??= openFigure(this.subject, text, this.loadedPlayer));
     if (form === "html") return [saveButton({ ...choices, ...figure, text, page, site: target?.base })];
     const cause = this.subject.kind === "run" ? this.subject.sequence : undefined;
-    if (form === "mermaid") return [copyField(snippets.fenced("mermaid", cause ?? figure.player.sequence()), messages)];
+    if (form === "mermaid") return [copyField(fenced("mermaid", cause ?? figure.player.sequence()), messages)];
 
     this.bothSides ??= openBothSides(figure);
     const oneSide = { player: figure.player, scene: choices.atMoment || kind === "figure" ? figure.scene : 0 };

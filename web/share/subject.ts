@@ -11,6 +11,8 @@ interface Common {
   settings: string;
   /** Those of a second run, which is shown as "Before". */
   before?: string;
+  /** Opens it on the Write page, if there is one and it has a text. */
+  editorUrl?: string;
 }
 
 /** A figure, in a page or beside the editor. */

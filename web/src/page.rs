@@ -35,6 +35,7 @@ pub(crate) fn loading_screen() -> Option<LoadingScreen> {
             .get_attribute("data-played-ms")
             .and_then(|it| it.parse().ok())
             .unwrap_or(0),
+        paused_at: screen.get_attribute("data-paused-at").and_then(|moment| moment.parse().ok()),
         wants_next: screen.has_attribute("data-wants-next"),
     })
 }

@@ -1,5 +1,7 @@
 // Plays the first failure on the loading screen. `crates/site/src/opening.rs` makes the film.
 
+import { FilmControls } from "./film-controls.ts";
+
 /** What differs from the frame before. */
 interface Frame {
   picture?: string;
@@ -13,6 +15,12 @@ export interface Film {
   tagline: string;
   showResult: string;
   nextStep: string;
+  play: string;
+  pause: string;
+  back: string;
+  step: string;
+  /** Each with its last frame. The last moment is the result. */
+  moments: { title: string; frame: number }[];
   frameMs: number;
   frames: Frame[];
 }
@@ -37,17 +45,28 @@ export async function playFilm(screen: HTMLElement, arrival: AbortSignal): Promi
   if (film && !wasStepped && !arrival.aborted) new Projector(film, screen, poster, arrival).start();
 }
 
-/** `web/src/page.rs` reads `data-played-ms` and `data-wants-next` from the screen, and goes on from there. */
+/** `web/src/page.rs` reads `data-played-ms`, `data-paused-at` and `data-wants-next` from the screen, and goes on from there. */
 class Projector {
-  private shown = 0;
+  /** The index of the frame that is shown. */
+  private shown = -1;
+  /** The request for the next tick, while the film plays. */
+  private request?: number;
   private readonly packets = document.createElementNS("http://www.w3.org/2000/svg", "g");
+  private readonly controls: FilmControls;
 
   constructor(
     private readonly film: Film,
     private readonly screen: HTMLElement,
     private readonly poster: HTMLElement,
     private readonly arrival: AbortSignal,
-  ) {}
+  ) {
+    this.controls = new FilmControls(film, {
+      togglePlay: () => (this.request === undefined ? this.play() : this.pauseAt(this.moment)),
+      // While the film is on its way to a moment, a step forward arrives there.
+      step: (by) => this.pauseAt(this.moment + (by > 0 && this.request !== undefined ? 0 : by)),
+      go: (moment) => this.pauseAt(moment),
+    });
+  }
 
   start(): void {
     this.packets.classList.add("diagram");
@@ -55,36 +74,56 @@ class Projector {
     this.part(".chips").textContent = this.film.title;
     this.part(".film-tagline").textContent = this.film.tagline;
     this.part("#early-step").hidden = true;
+    this.part(".figure").append(this.controls.root);
     const button = this.part("#early-next");
     button.hidden = false;
-    button.textContent = this.film.showResult;
     button.addEventListener("click", () => {
-      if (!this.hasEnded) return this.showUpTo(Infinity);
+      if (!this.hasEnded) return this.pauseAt(Infinity);
       this.screen.toggleAttribute("data-wants-next", true);
       button.setAttribute("aria-busy", "true");
     });
-    this.tick(0, performance.now());
+    this.play();
   }
 
   private get hasEnded(): boolean {
-    return this.shown === this.film.frames.length;
+    return this.shown === this.film.frames.length - 1;
+  }
+
+  /** The moment whose sentence is shown. */
+  private get moment(): number {
+    return this.film.moments.findIndex(({ frame }) => this.shown <= frame);
   }
 
   private part(selector: string): HTMLElement {
     return this.screen.querySelector(selector) as HTMLElement;
   }
 
-  private tick(playedMs: number, at: number): void {
-    if (this.hasEnded || this.arrival.aborted) return;
-    this.showUpTo(Math.floor(playedMs / this.film.frameMs));
-    requestAnimationFrame((now) => this.tick(playedMs + Math.min(Math.max(now - at, 0), TICK_MAX_MS), now));
+  private play(): void {
+    delete this.screen.dataset.pausedAt;
+    this.tick(this.hasEnded ? 0 : (this.shown + 1) * this.film.frameMs, performance.now());
   }
 
-  private showUpTo(index: number): void {
-    const frames = this.film.frames.slice(this.shown, index + 1);
+  private pauseAt(wanted: number): void {
+    const moment = Math.min(Math.max(wanted, 0), this.film.moments.length - 1);
+    if (this.request !== undefined) cancelAnimationFrame(this.request);
+    this.request = undefined;
+    this.screen.dataset.pausedAt = String(moment);
+    this.show(this.film.moments[moment].frame);
+  }
+
+  private tick(playedMs: number, at: number): void {
+    if (this.arrival.aborted) return;
+    const frame = Math.floor(playedMs / this.film.frameMs);
+    if (frame >= this.film.frames.length - 1) return this.pauseAt(Infinity);
+    this.request = requestAnimationFrame((now) => this.tick(playedMs + Math.min(Math.max(now - at, 0), TICK_MAX_MS), now));
+    this.show(frame);
+  }
+
+  private show(index: number): void {
+    const frames = this.film.frames.slice(index < this.shown ? 0 : this.shown + 1, index + 1);
     const { picture, packets, what, why } = Object.assign({}, ...frames) as Frame;
-    this.shown += frames.length;
-    this.screen.dataset.playedMs = String((this.shown - 1) * this.film.frameMs);
+    this.shown = index;
+    this.screen.dataset.playedMs = String(index * this.film.frameMs);
     if (picture !== undefined) {
       this.poster.innerHTML = picture;
       this.poster.firstElementChild?.append(this.packets);
@@ -92,9 +131,17 @@ class Projector {
     if (packets !== undefined) this.packets.innerHTML = packets;
     if (what !== undefined) this.part(".what").textContent = what;
     if (why !== undefined) this.part(".why").textContent = why;
-    if (this.hasEnded) {
-      this.part("#early-next").textContent = this.film.nextStep;
-      this.part("#early-next").classList.add("primary");
-    }
+    this.controls.update(this.moment, this.request !== undefined);
+    this.showNext();
+  }
+
+  /** A press on the next step counts only while the film stays at its result. */
+  private showNext(): void {
+    const [button, label] = [this.part("#early-next"), this.hasEnded ? this.film.nextStep : this.film.showResult];
+    if (button.textContent === label) return;
+    button.textContent = label;
+    button.classList.toggle("primary", this.hasEnded);
+    button.removeAttribute("aria-busy");
+    this.screen.removeAttribute("data-wants-next");
   }
 }

@@ -2,6 +2,7 @@
 
 import init, { mount } from "wasm:web";
 
+import { present } from "../export/markup.ts";
 import { openShare } from "../share/open.ts";
 import type { SharedRun } from "../share/subject.ts";
 import { highwaterAnalysisModule, loadPlayer } from "./analysis.ts";
@@ -15,13 +16,17 @@ function keepEarlyPresses(early: HTMLElement): void {
     presses += 1;
     early.setAttribute("aria-busy", "true");
   });
-  let hasPressedNext = false;
-  document.getElementById("early-next")?.addEventListener("click", () => (hasPressedNext = true));
+  let successor: string | undefined;
+  document.getElementById("loading")?.addEventListener("click", ({ target }) => {
+    const pressed = (target as Element).closest("button");
+    if (pressed?.id === "early-next") successor = ".next";
+    else if (pressed?.dataset.replacedBy) successor = `[data-testid=${pressed.dataset.replacedBy}]`;
+  });
   new MutationObserver((_, observer) => {
     const step = document.querySelector<HTMLElement>("[data-testid=step]");
     if (!step) return;
     observer.disconnect();
-    if (hasPressedNext) document.querySelector<HTMLElement>(".next")?.focus();
+    if (successor) document.querySelector<HTMLElement>(successor)?.focus();
     if (presses > 0) step.focus();
     for (let press = 0; press < presses; press += 1) step.click();
   }).observe(document.body, { childList: true, subtree: true });
@@ -42,7 +47,10 @@ addEventListener("message", ({ source, data }: MessageEvent<{ type?: string; the
 /** Called by `web/src/app/share.rs`. */
 function highwaterShareRun(run: Omit<SharedRun, "kind" | "loadPlayer">): Promise<void> {
   const dark = getComputedStyle(document.documentElement).colorScheme === "dark";
-  return openShare({ kind: "run", loadPlayer, ...run }, { base: new URL(".", import.meta.url).href, dark });
+  const base = new URL(".", import.meta.url).href;
+  const { lang, text, settings, before } = run;
+  const editorUrl = text && `${base}write.html?lang=${lang}#${new URLSearchParams(present({ settings, before, text })).toString()}`;
+  return openShare({ kind: "run", loadPlayer, editorUrl, ...run }, { base, dark });
 }
 Object.assign(window, { highwaterAnalysisModule, highwaterShareRun });
 

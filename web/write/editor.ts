@@ -1,7 +1,7 @@
 // The CodeMirror view, and the check that follows each pause in typing.
 
 import { acceptCompletion } from "@codemirror/autocomplete";
-import { defaultKeymap, history, historyKeymap } from "@codemirror/commands";
+import { defaultKeymap, history, historyKeymap, isolateHistory, undo } from "@codemirror/commands";
 import { type Diagnostic, lintGutter, nextDiagnostic, setDiagnostics } from "@codemirror/lint";
 import { searchKeymap } from "@codemirror/search";
 import { EditorState } from "@codemirror/state";
@@ -10,11 +10,13 @@ import type { Problem, Report } from "wasm:editor";
 
 import { element, styleSheet } from "../figure/dom.ts";
 import { normalizeLines } from "../note/encoding.ts";
+import { restoreBlocks } from "../note/stored-block.ts";
 import { frontMatterOf, looksLikeNote } from "../note/syntax.ts";
 import { format, withCode } from "../share/text.ts";
 import css from "./editor.css";
 import { type LanguageService, rehighlight, scenarioLanguage } from "./language.ts";
 import { helpFor, messages } from "./messages.ts";
+import { looksLikeProse } from "./prose.ts";
 
 const CHECK_DELAY_MS = 300;
 
@@ -32,6 +34,8 @@ interface Listeners {
   check: (text: string) => Report | undefined;
   /** Markdown was pasted into a scenario. */
   pastedNote: (text: string) => void;
+  /** Other text was pasted into a scenario, and is not inserted yet. */
+  pastedProse: (text: string) => void;
   pastedFiles: (files: File[]) => unknown;
   cursor: (line: number) => void;
   tooLong: () => void;
@@ -88,7 +92,7 @@ export class Editor {
         if (newDoc.length > MAX_LENGTH) this.listeners.tooLong();
         return newDoc.length <= MAX_LENGTH;
       }),
-      EditorView.clipboardInputFilter.of((pasted) => (isNote ? pasted : MARKDOWN_BLOCK.exec(pasted)?.[2] ?? pasted)),
+      EditorView.clipboardInputFilter.of((pasted) => (isNote ? restoreBlocks(normalizeLines(pasted)) : MARKDOWN_BLOCK.exec(pasted)?.[2] ?? pasted)),
       EditorView.lineWrapping,
       EditorView.contentAttributes.of({ "aria-label": isNote ? messages.noteEditor : messages.editor, "data-testid": "editor", tabindex: "0" }),
       EditorView.updateListener.of((update) => this.updated(update)),
@@ -123,13 +127,33 @@ export class Editor {
     this.focus();
   }
 
+  insert(text: string): void {
+    this.view.dispatch(this.view.state.replaceSelection(text));
+    this.focus();
+  }
+
+  /** Changes only what differs, so that the cursor stays in its place. It is one step for undo. */
+  replaceText(text: string): void {
+    const old = this.text;
+    let [from, kept] = [0, 0];
+    const shorter = Math.min(old.length, text.length);
+    while (from < shorter && old[from] === text[from]) from += 1;
+    while (from + kept < shorter && old.at(-1 - kept) === text.at(-1 - kept)) kept += 1;
+    this.view.dispatch({ changes: { from, to: old.length - kept, insert: text.slice(from, text.length - kept) }, annotations: isolateHistory.of("full") });
+  }
+
+  undo(): void {
+    undo(this.view);
+    this.flush();
+  }
+
   /** Inserts a Markdown block after the cursor's line, or after the code block that the cursor is in. At the very start, it appends. */
   insertBlock(block: string): void {
     const { doc, selection } = this.view.state;
     const cursor = Math.max(selection.main.head || doc.length, frontMatterOf(this.text).length);
     const fences = [...this.text.matchAll(FENCED_BLOCK)].map(({ index, 0: fence }) => ({ from: index, to: index + fence.length }));
     const end = doc.lineAt(fences.find(({ from, to }) => from <= cursor && cursor <= to)?.to ?? cursor);
-    const insert = `${end.length > 0 ? "\n" : ""}\n${block}\n`;
+    const insert = `${end.length > 0 ? "\n" : ""}${doc.length > 0 ? "\n" : ""}${block}\n`;
     this.view.dispatch({ changes: { from: end.to, insert }, selection: { anchor: end.to + insert.length }, scrollIntoView: true });
     this.focus();
   }
@@ -140,7 +164,9 @@ export class Editor {
     // Office programs also offer copied text as a picture.
     if (clipboard.files.length > 0 && (!text || text.includes(clipboard.files[0].name))) this.listeners.pastedFiles([...clipboard.files]);
     else if (text.length > MAX_LENGTH) this.listeners.tooLong();
-    else if (!isNote && !MARKDOWN_BLOCK.test(text) && looksLikeNote(text)) this.listeners.pastedNote(normalizeLines(text));
+    else if (isNote || MARKDOWN_BLOCK.test(text)) return false;
+    else if (looksLikeNote(text)) this.listeners.pastedNote(normalizeLines(text));
+    else if (looksLikeProse(normalizeLines(text))) this.listeners.pastedProse(normalizeLines(text));
     else return false;
     return true;
   }

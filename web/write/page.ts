@@ -1,11 +1,13 @@
 // Connects the editor with drafts, files, the address and the preview.
 
-import { applySettings, check, complete, decode, installCatalog, Player, type Report, tokens } from "wasm:editor";
+import { applySettings, asFigure, check, complete, decode, editFigure, type FigureEdit, installCatalog, Player, type Report, tokens } from "wasm:editor";
 
 import { button, element } from "../figure/dom.ts";
 import { encodingOf, normalizeLines } from "../note/encoding.ts";
-import { imageType, isMarkdown, looksLikeNote } from "../note/syntax.ts";
+import { restoreBlocks } from "../note/stored-block.ts";
+import { fenced, imageType, isMarkdown, looksLikeNote } from "../note/syntax.ts";
 import { download, format } from "../share/text.ts";
+import { loadArchiveBundle, loadNoteBundle } from "./bundles.ts";
 import { type Draft, draftName, Drafts, NEW_NOTE, type NoteData } from "./drafts.ts";
 import { Editor, MAX_LENGTH } from "./editor.ts";
 import type { LanguageService } from "./language.ts";
@@ -25,7 +27,8 @@ const MAX_FILE_BYTES = 4 * MAX_LENGTH;
 export class WritePage {
   private readonly notice = element("p", { class: "banner", role: "status", "data-testid": "notice" });
   private readonly storageWarning = element("p", { class: "banner", role: "alert" });
-  private readonly preview = new Preview();
+  private readonly preview = new Preview({ edit: (edit) => this.editFigure(edit), flush: () => this.editor.flush() });
+  private readonly panes = element("div", { class: "panes" });
   private readonly problems = new Problems();
   private readonly drafts = new Drafts((forked) => this.draftsChanged(forked));
   /** Texts that leaving the page can't lose: templates, and what is in a file. */
@@ -53,22 +56,24 @@ export class WritePage {
     saveFile: () => this.saveFile(),
     deleteDraft: () => this.deleteDraft(),
     openPlayground: () => this.openPlayground(),
+    addToNote: (id) => this.addToNote(id),
     share: () => this.share(),
   });
 
   constructor(main: HTMLElement) {
     const host = element("div", { class: "editor" });
-    const panes = element("div", { class: "panes" }, element("div", { class: "source" }, host, this.problems.root), this.preview.root);
-    main.replaceChildren(element("h1", { class: "out-of-sight" }, messages.title), this.toolbar.root, this.storageWarning, this.notice, panes);
+    this.panes.append(element("div", { class: "source" }, host, this.problems.root), this.preview.root);
+    main.replaceChildren(element("h1", { class: "out-of-sight" }, messages.title), this.toolbar.root, this.storageWarning, this.notice, this.panes);
     this.editor = new Editor(host, {
       change: (text) => this.drafts.save(text),
       check: (text) => this.check(text),
-      pastedNote: (text) => {
-        this.openText(text, NEW_NOTE);
-        this.notify(messages.openedAsNote);
-      },
+      pastedNote: (text) => this.openPasted(text),
+      pastedProse: (text) => this.notify(messages.pastedProse, button(messages.openAsNote, () => this.openPasted(text), { class: "primary" }), button(messages.pasteHere, () => {
+        this.notice.replaceChildren();
+        this.editor.insert(text);
+      })),
       pastedFiles: (files) => this.openFiles(files),
-      cursor: (line) => this.preview.follow(line),
+      cursor: (line) => (this.drafts.current.note ? this.noteView : this.preview)?.follow(line),
       tooLong: () => this.notify(TOO_LONG),
     });
     this.listen();
@@ -113,6 +118,7 @@ export class WritePage {
 
   private open(draft: Draft): void {
     this.notice.replaceChildren();
+    this.panes.classList.remove("figure-first");
     this.drafts.open(draft);
     this.preview.clear();
     this.showView();
@@ -122,8 +128,7 @@ export class WritePage {
 
   private async loadNoteView(): Promise<void> {
     try {
-      const url = new URL(`note.js${new URL(import.meta.url).search}`, import.meta.url);
-      const { createNoteView } = await import(url.href) as typeof import("./note/main.ts");
+      const { createNoteView } = await loadNoteBundle();
       const engine = { check, complete, installCatalog, Player, tokens };
       this.noteView = createNoteView({ engine, editor: this.editor, drafts: this.drafts, notify: (message) => this.notify(message) }, await this.library.load());
     } catch (error) {
@@ -163,6 +168,11 @@ export class WritePage {
     this.open(this.drafts.withText(text, note));
   }
 
+  private openPasted(text: string): void {
+    this.openText(restoreBlocks(text), NEW_NOTE);
+    this.notify(messages.openedAsNote);
+  }
+
   /** Opens a draft, else the latest one, else the first template. */
   private openDraft(id: string | null): void {
     const drafts = this.drafts.list();
@@ -180,19 +190,35 @@ export class WritePage {
       return;
     }
     const applied = applySettings(text, settings ?? "", parameters.get("before"), parameters.get("controls"));
-    this.openText(applied?.text ?? text);
+    const figure = parameters.has("figure") && applied ? asFigure(applied.text) : undefined;
+    this.openText(figure ?? applied?.text ?? text);
+    this.panes.classList.toggle("figure-first", figure !== undefined);
     const notices = applied?.lacksComparison ? [messages.comparisonNotKept] : [];
-    if (settings && applied?.isRewritten !== false) {
+    if (figure) {
+      notices.push(messages.figureMade);
+    } else if (settings && applied?.isRewritten !== false) {
       notices.unshift(format(applied ? messages.settingsApplied : messages.settingsNotApplied, { settings: settings.replaceAll("&", ", ") }));
     }
     if (notices.length > 0) this.notify(notices.join(" "));
   }
 
   /** Images go to the notes that are opened with them, or else to the current note. */
-  private async openFiles(files: File[]): Promise<void> {
+  private async openFiles(chosen: File[]): Promise<void> {
+    const files = (await Promise.all(chosen.map((file) => this.unpacked(file)))).flat();
     const images = files.filter(({ name, type }) => imageType(name) ?? type.startsWith("image/"));
     if (images.length === files.length) return this.addImages(images, "files");
     for (const file of files.filter((file) => !images.includes(file))) await this.openFile(file, images);
+  }
+
+  /** The files of an archive, or else the file itself. */
+  private async unpacked(file: File): Promise<File[]> {
+    if (!/\.zip$/i.test(file.name)) return [file];
+    try {
+      return await (await loadArchiveBundle()).unpack(file);
+    } catch (error) {
+      this.notify(`${file.name}: ${error instanceof Error ? error.message : String(error)}`);
+      return [];
+    }
   }
 
   private async addImages(images: File[], origin: "files" | "note"): Promise<void> {
@@ -211,7 +237,7 @@ export class WritePage {
     if ("Err" in result) return refuse(format(messages.badEncoding, { line: result.Err }));
     const isNote = isMarkdown(file.name) || (!/\.hw$/i.test(file.name) && looksLikeNote(result.Ok));
     // `decode` also removes the fences and prompts around a scenario, which a note has to keep.
-    const text = isNote ? normalizeLines(new TextDecoder(encodingOf(new Uint8Array(bytes))).decode(bytes)) : result.Ok;
+    const text = isNote ? restoreBlocks(normalizeLines(new TextDecoder(encodingOf(new Uint8Array(bytes))).decode(bytes))) : result.Ok;
     if (text.length > MAX_LENGTH) return refuse(TOO_LONG);
     this.recoverable.add(text);
     this.openText(text, isNote ? { ...NEW_NOTE, name: file.name.normalize().replace(/\.\w+$/, "") } : undefined);
@@ -238,6 +264,33 @@ export class WritePage {
     this.editor.flush();
     const { text } = this.editor;
     location.assign(`workbench.html?lang=${lang}#own-text?text=${encodeURIComponent(this.library.textNamedBy(text) ?? text)}`);
+  }
+
+  private editFigure(edit: FigureEdit): boolean {
+    const { editor } = this;
+    const edited = editFigure(editor.text, this.library.textNamedBy(editor.text), edit);
+    if (edited === undefined) {
+      this.notify(messages.fixBeforeEditing);
+      return false;
+    }
+    editor.replaceText(edited);
+    if ("hide" in edit) {
+      this.notify(messages.sceneDropped, button(messages.undo, () => {
+        this.notice.replaceChildren();
+        editor.undo();
+      }));
+    } else if (this.notice.textContent.startsWith(messages.sceneDropped)) {
+      // Its button would now undo this edit.
+      this.notice.replaceChildren();
+    }
+    return true;
+  }
+
+  private addToNote(id?: string): void {
+    const block = fenced("hw", this.editor.text).trimEnd();
+    if (id) this.openDraft(id);
+    else this.openText("", NEW_NOTE);
+    this.editor.insertBlock(block);
   }
 
   private async share(): Promise<void> {

@@ -1,48 +1,70 @@
 // The figure beside the editor: one for each side of a contrast, at the scene of the cursor's line.
 
-import type { Report } from "wasm:editor";
+import type { FigureEdit, Report } from "wasm:editor";
 
+import { CONTROL_NAMES } from "../figure/controls.ts";
 import { element } from "../figure/dom.ts";
-import type { HighwaterFigure } from "../figure/figure.d.ts";
+import type { FigureElement } from "../figure/element.ts";
+import { FigureEditor } from "./figure-editor.ts";
 import { messages } from "./messages.ts";
+import { sceneAt } from "./scenes.ts";
+
+interface Actions {
+  /** Returns whether the text could be changed. */
+  edit: (edit: FigureEdit) => boolean;
+  /** Makes the editor call `show` if its text has changed. */
+  flush: () => void;
+}
 
 export class Preview {
   private readonly note = element("p", { class: "note" });
-  readonly root = element("section", { class: "preview", "aria-label": messages.preview }, this.note);
-  private figures: HighwaterFigure[] = [];
+  private readonly boxes = Object.keys(CONTROL_NAMES).map((value) => element("input", { type: "checkbox", value }));
+  private readonly controls = element("fieldset", { class: "reader-controls" }, element("legend", {}, messages.readerControls));
+  readonly root = element("section", { class: "preview", "aria-label": messages.preview }, this.note, this.controls);
+  private editors: FigureEditor[] = [];
   /** The figure that was used last, which is the one to share. */
-  private active?: HighwaterFigure;
+  private active?: FigureElement;
+  private text = "";
   /** Empty while the figures show an earlier text. */
   private sides: Report["sides"] = [];
   private loaded: Promise<unknown> = Promise.resolve();
+  /** Whether the next text was changed in the preview, which then stays at its scene. */
+  private keepsScene = false;
+
+  constructor(private readonly actions: Actions) {
+    this.controls.append(...this.boxes.map((box) => element("label", {}, box, CONTROL_NAMES[box.value])));
+    this.controls.addEventListener("change", () => {
+      this.edit({ controls: this.boxes.filter(({ checked }) => checked).map(({ value }) => value).join() });
+      actions.flush();
+    });
+  }
 
   clear(): void {
-    for (const figure of this.figures.splice(0)) figure.remove();
+    for (const { root } of this.editors.splice(0)) root.remove();
   }
 
   /** A text with errors leaves the previous figure in place. */
   show(text: string, report: Report | undefined, line: number): void {
+    const { keepsScene } = this;
+    this.keepsScene = false;
     if (!report) this.clear();
     this.sides = report?.sides ?? [];
     const isPlayable = this.sides.length > 0;
     this.note.hidden = isPlayable;
-    this.note.textContent = this.figures.length > 0 ? messages.previewOutdated : messages.previewEmpty;
+    this.controls.hidden = this.editors.length === 0 && !isPlayable;
+    this.note.textContent = this.editors.length > 0 ? messages.previewOutdated : messages.previewEmpty;
     if (!isPlayable) return;
-    if (this.figures.length !== this.sides.length) {
+    if (this.editors.length !== this.sides.length) {
       this.clear();
-      this.figures = this.sides.map(() => this.createFigure());
-      this.active = this.figures[0];
+      this.editors = this.sides.map(() => this.createEditor());
+      this.active = this.editors[0].figure;
     }
-    this.loaded = Promise.all(this.figures.map((figure, index) => {
-      const side = figure.state?.side ?? index;
-      figure.setAttribute("side", String(side + 1));
-      figure.setAttribute("moment", String(this.sceneAt(side, line)));
-      return figure.play(text);
-    }));
+    this.text = text;
+    this.play((side, shown) => (keepsScene && shown ? shown : sceneAt(this.sides[side], line)));
   }
 
   follow(line: number): void {
-    for (const figure of this.sides.length > 0 ? this.figures : []) figure.go(this.sceneAt(figure.state?.side ?? 0, line));
+    for (const { figure } of this.sides.length > 0 ? this.editors : []) figure.go(sceneAt(this.sides[figure.state?.side ?? 0], line));
   }
 
   /** Returns false if the text can't be played. */
@@ -52,14 +74,34 @@ export class Preview {
     return this.sides.length > 0;
   }
 
-  private sceneAt(side: number, cursor: number): number {
-    const earlier = this.sides[side].filter(([line]) => line <= cursor).sort(([a], [b]) => a - b);
-    return earlier.at(-1)?.[1] ?? 1;
+  private play(scene: (side: number, shown?: number) => number): void {
+    this.loaded = Promise.all(this.editors.map(({ figure }, index) => {
+      // A control that replaces the switch can't be moved to the other side and still be edited, so each side keeps its figure.
+      const side = figure.outline?.sides.length ? figure.outline.side : index;
+      figure.setAttribute("moment", String(scene(side, figure.state?.scene)));
+      figure.setAttribute("side", String(side + 1));
+      return figure.play(this.text);
+    })).then(() => {
+      const shown = this.editors.at(0)?.figure.outline?.controls ?? [];
+      for (const box of this.boxes) box.checked = shown.some(({ name }) => name === box.value);
+    });
   }
 
-  private createFigure(): HighwaterFigure {
-    const figure = this.root.appendChild(element("highwater-figure"));
-    for (const type of ["pointerdown", "focusin"]) figure.addEventListener(type, () => (this.active = figure), true);
-    return figure;
+  private edit(edit: FigureEdit): boolean {
+    return (this.keepsScene = this.actions.edit(edit));
+  }
+
+  private createEditor(): FigureEditor {
+    const editor = new FigureEditor({
+      edit: (edit) => this.edit(edit),
+      refresh: () => {
+        this.actions.flush();
+        return this.loaded;
+      },
+      reset: () => this.play(() => 1),
+    });
+    this.controls.before(editor.root);
+    for (const type of ["pointerdown", "focusin"]) editor.root.addEventListener(type, () => (this.active = editor.figure), true);
+    return editor;
   }
 }

@@ -33,10 +33,19 @@ declare module "wasm:editor" {
     lacksComparison: boolean;
   }
 
+  /** Sides and scenes count from 0. */
+  export type FigureEdit =
+    | { title: string }
+    | { controls: string }
+    | { caption: { side: number; scene: number; text: string } }
+    | { hide: { side: number; scene: number } };
+
   export function tokens(text: string): (TextRange & { category: string })[];
   export function complete(text: string, offset: number): Completions | undefined;
   export function check(text: string, lang: string, libraryText?: string, settings?: string, controls?: string): Report;
   export function applySettings(text: string, settings: string, before: string | null, controls: string | null): AppliedSettings | undefined;
+  export function asFigure(text: string): string | undefined;
+  export function editFigure(text: string, libraryText: string | undefined, edit: FigureEdit): string | undefined;
   export function decode(bytes: Uint8Array): { Ok: string } | { Err: number };
 }
 

@@ -14,6 +14,8 @@ interface Actions {
   saveFile: () => void;
   deleteDraft: () => void;
   openPlayground: () => void;
+  /** Without an id, a new note is started. */
+  addToNote: (id?: string) => void;
   share: () => unknown;
 }
 
@@ -30,11 +32,9 @@ function labels(drafts: Draft[]): string[] {
   });
 }
 
-function templateMenu({ openTemplate, newNote }: Actions): HTMLElement {
-  const summary = element("summary", {}, messages.new);
-  const items = element("div", {}, ...TEMPLATES.map(({ name, text }) => button(name, () => openTemplate(text))));
-  items.prepend(button(messages.templateNote, newNote, { "data-testid": "new-note" }));
-  const menu = element("details", { class: "templates" }, summary, items);
+function dropDown(label: string, items: HTMLElement, className: string): HTMLElement {
+  const summary = element("summary", {}, label);
+  const menu = element("details", { class: `menu ${className}` }, summary, items);
   addEventListener("click", ({ target }) => target !== summary && (menu.open = false));
   menu.addEventListener("keydown", ({ key }) => {
     if (key !== "Escape") return;
@@ -44,13 +44,20 @@ function templateMenu({ openTemplate, newNote }: Actions): HTMLElement {
   return menu;
 }
 
+function templateMenu({ openTemplate, newNote }: Actions): HTMLElement {
+  const items = element("div", {}, ...TEMPLATES.map(({ name, text }) => button(name, () => openTemplate(text))));
+  items.prepend(button(messages.templateNote, newNote, { "data-testid": "new-note" }));
+  return dropDown(messages.new, items, "templates");
+}
+
 export class Toolbar {
   readonly root: HTMLElement;
   private readonly save: HTMLElement;
   private readonly list = element("select", { "aria-label": messages.drafts });
+  private readonly notes = element("div");
   private readonly status = element("span", { class: "hint", "data-testid": "save-state" });
 
-  constructor(actions: Actions) {
+  constructor(private readonly actions: Actions) {
     const picker = filePicker(actions.openFiles);
     this.save = button(messages.save, actions.saveFile);
     this.list.addEventListener("change", () => actions.openDraft(this.list.value));
@@ -65,13 +72,17 @@ export class Toolbar {
       button(messages.playground, actions.openPlayground, { class: "for-scenario", "data-testid": "to-playground" }),
       picker,
       this.status,
+      dropDown(messages.addToNote, this.notes, "notes for-scenario"),
       button(messages.share, actions.share, { class: "primary for-scenario", "aria-haspopup": "dialog", "data-testid": "share" }),
     );
   }
 
   update(drafts: Drafts): void {
     const all = drafts.list();
-    this.list.replaceChildren(...labels(all).map((text, index) => element("option", { value: all[index].id }, text)));
+    const names = labels(all);
+    this.list.replaceChildren(...all.map(({ id }, index) => element("option", { value: id }, names[index])));
+    const notes = all.flatMap(({ id, note }, index) => (note ? button(names[index], () => this.actions.addToNote(id)) : []));
+    this.notes.replaceChildren(button(messages.newNote, () => this.actions.addToNote()), ...notes);
     this.list.value = drafts.current.id;
     this.root.classList.toggle("has-note", drafts.current.note !== undefined);
     this.save.textContent = drafts.current.note ? messages.saveMarkdown : messages.save;

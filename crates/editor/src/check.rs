@@ -1,10 +1,13 @@
 //! The errors of a text, and the lines at which its script goes wrong, on either side of its contrast or when a control is moved.
 
+use std::rc::Rc;
+
 use highwater_answers::{mistakes, notices};
-use highwater_figure::{Figure, Take, Warning};
+use highwater_figure::{Division, Figure, Take, Warning};
 use highwater_phrase::{Label, Lang, caption};
 use highwater_scenario::Settings;
 use highwater_scenario::block::Reference;
+use highwater_scenario::model::Scenario;
 use highwater_scenario::parse::syntax::Category;
 use highwater_scenario::settings::Setting;
 use highwater_scenario::{Problem, ScenarioError};
@@ -98,9 +101,12 @@ impl Document<'_> {
         let controls = options.controls.as_deref().and_then(|names| Setting::controls(names).ok());
         let named = Reference::read(self.text)
             .zip(options.library_text.as_deref())
-            .and_then(|(reference, text)| Figure::parse(&reference.resolve(text), settings).ok());
-        match named.map_or_else(|| Figure::parse(self.text, settings), Ok) {
-            Ok(figure) => self.check_runs(figure, controls.as_deref(), lang),
+            .and_then(|(reference, text)| Scenario::parse(&reference.resolve(text)).ok());
+        match named.map_or_else(|| Scenario::parse(self.text), Ok) {
+            Ok(scenario) => {
+                let figure = Figure::divided(Rc::new(scenario), settings, Division::Moments);
+                self.check_runs(figure, controls.as_deref(), lang)
+            }
             Err(errors) => Report {
                 summary: caption::mistakes(lang, errors.len() as u32),
                 diagnostics: errors.into_iter().map(|error| self.error(error, lang)).collect(),
@@ -186,8 +192,6 @@ fn scenes(take: &Take) -> Vec<(u32, usize)> {
     let scene = |position| take.scenes().partition_point(|scene| scene.position < position) + 1;
     let (timeline, count) = (take.timeline(), take.scenes().len());
     let actions = timeline.executed().iter().map(|it| (it.line, scene(it.position).min(count)));
-    // Captions can share a position, and each has a scene of its own.
-    let first = timeline.captions().next().map_or(1, |it| scene(it.position));
-    let captions = timeline.captions().map(|it| it.line).zip(first..=count);
+    let captions = (0..count).filter_map(|index| Some((take.caption_line(index)?, index + 1)));
     actions.chain(captions).collect()
 }

@@ -6,6 +6,7 @@
 mod check;
 mod complete;
 mod document;
+mod figure_edit;
 mod settings;
 
 #[doc(hidden)]
@@ -13,6 +14,8 @@ pub use check::BlockOptions;
 pub use check::{Diagnostic, Example, Report, Severity};
 pub use complete::{Completion, Completions};
 pub use document::{Document, Token};
+#[doc(hidden)]
+pub use figure_edit::{FigureEdit, as_figure, edit_figure};
 pub use settings::apply_settings;
 #[doc(hidden)]
 pub use settings::{Draft, draft};

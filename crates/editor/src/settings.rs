@@ -128,7 +128,7 @@ fn of_two_runs(before: &Timeline, now: &Timeline) -> Option<String> {
     })
 }
 
-fn restricted(mut statement: Statement, side: Settings) -> Statement {
+pub(crate) fn restricted(mut statement: Statement, side: Settings) -> Statement {
     match side.generation() {
         Some(generation) => statement.generations = Generations::only(generation),
         None => statement.under = side,

@@ -1,5 +1,8 @@
 //! The language service, on texts as they are while being typed.
 
+#[path = "editor/figure_edits.rs"]
+mod figure_edits;
+
 use std::collections::BTreeMap;
 use std::fs;
 use std::rc::Rc;

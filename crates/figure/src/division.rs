@@ -7,7 +7,7 @@ use highwater_phrase::tell;
 use highwater_protocol::sorting::SharedSort;
 use highwater_scenario::{Text, Timeline};
 use highwater_storyboard::moments::script::{has_authored_moments, notable_events};
-use highwater_storyboard::moments::{MomentKind, Moments};
+use highwater_storyboard::moments::{Moment, MomentKind, Moments, Statement};
 use highwater_storyboard::{Storyboard, Which};
 
 use crate::take::ShotText;
@@ -27,7 +27,7 @@ pub enum Division {
 
 impl Division {
     pub(crate) fn uses_moments(self, run: &Timeline) -> bool {
-        self == Division::Moments && !has_authored_moments(run)
+        self == Division::Moments && (!has_authored_moments(run) || run.model().shows_result())
     }
 }
 
@@ -40,16 +40,18 @@ pub(crate) fn by_moments(run: &Timeline, moments: &Moments) -> Scenes {
     let mut scenes =
         Vec::from_iter(all.map(|(index, moment)| (moment.now.position, ShotText::Moment(index))));
     let result = scenes.pop().map(|(position, _)| (position, ShotText::Result));
-    let authored =
-        Vec::from_iter(captions(run).filter(|(_, text)| matches!(text, ShotText::Author(_))));
-    // A caption at the time of a fault describes that fault.
-    scenes.retain(|(_, text)| {
-        let fault =
-            text.moment(moments).filter(|moment| matches!(moment.kind, MomentKind::Fault(_)));
-        fault.is_none_or(|fault| {
-            authored.iter().all(|(position, _)| run.time_at(*position) != fault.at)
-        })
-    });
+    let mut authored = Vec::from_iter(captions(run));
+    if !has_authored_moments(run) {
+        authored.retain(|(_, text)| matches!(text, ShotText::Author(_)));
+    }
+    // Each caption is a scene of its own. One at the time of a fault describes that fault.
+    let is_replaced = |moment: &Moment| match moment.kind {
+        MomentKind::Fault(_) => {
+            authored.iter().any(|(position, _)| run.time_at(*position) == moment.at)
+        }
+        _ => matches!(moment.now.statements[..], [Statement::Caption(_), ..]),
+    };
+    scenes.retain(|(_, text)| !text.moment(moments).is_some_and(is_replaced));
     scenes.extend(authored);
     scenes.sort_shared_by_key(|(position, _)| *position);
     scenes.extend(result);
@@ -81,7 +83,7 @@ pub(crate) fn matching(storyboard: &Storyboard, scenes: &Scenes, own: &Scenes) -
     let mut reached = 0;
     let matching = scenes.iter().map(|(position, text)| {
         if let Some(moment) = text.moment(moments) {
-            return Some((moment.before.as_ref()?.position, text.clone()));
+            return Some((moment.before.as_ref()?.position, text.unedited().clone()));
         }
         let is_end =
             *position == now.len() && now.captions().all(|caption| caption.position < now.len());

@@ -12,6 +12,7 @@ mod comparison;
 mod compat;
 mod controls;
 mod division;
+mod edits;
 mod film;
 mod picture;
 mod presentation;
@@ -95,6 +96,9 @@ impl Figure {
     #[doc(hidden)]
     #[must_use]
     pub fn divided(scenario: Rc<Scenario>, settings: Settings, division: Division) -> Figure {
+        // No released `scene=N` counts the events of such a text.
+        let needs_moments = scenario.shows_result() || scenario.edits_moments();
+        let division = if needs_moments { Division::Moments } else { division };
         let sides = sides::of(&scenario, &settings);
         let play = |side: &Side| {
             let mut take = Take::play(&scenario, side.played, division)?;

@@ -12,6 +12,7 @@ use highwater_protocol::sorting::SharedSort;
 use highwater_scenario::Settings;
 use highwater_scenario::concept::Concept;
 use highwater_scenario::model::Scenario;
+use highwater_scenario::moment_edit::MomentEdit;
 use highwater_scenario::{Fit, ScriptEnd, Text, Timeline};
 use highwater_scene::diagram::Subject;
 use highwater_scene::focus::Replicas;
@@ -22,6 +23,7 @@ use highwater_storyboard::{Storyboard, Which};
 
 use crate::beat::{Beat, Beats};
 use crate::division::{self, Division, Scenes};
+use crate::edits::Edits;
 use crate::in_language;
 
 /// A script, played under some settings.
@@ -35,6 +37,7 @@ pub struct Take {
     pub(crate) subject: Subject,
     /// Whether each replica shows its own high watermark.
     pub(crate) has_replica_details: bool,
+    pub(crate) edits: Edits,
 }
 
 /// One text and the way there.
@@ -66,11 +69,21 @@ pub(crate) enum ShotText {
     Moment(usize),
     /// The storyboard's result.
     Result,
+    /// The caption of a `moment` statement, in place of another text.
+    Edited(Rc<MomentEdit>, Box<ShotText>),
 }
 
 impl ShotText {
-    pub(crate) fn moment<'a>(&self, moments: &'a Moments) -> Option<&'a Moment> {
+    /// The text that decides what the picture shows.
+    pub(crate) fn unedited(&self) -> &ShotText {
         match self {
+            ShotText::Edited(_, text) => text,
+            text => text,
+        }
+    }
+
+    pub(crate) fn moment<'a>(&self, moments: &'a Moments) -> Option<&'a Moment> {
+        match self.unedited() {
             ShotText::Moment(index) => moments.list.get(*index),
             ShotText::Result => moments.list.last(),
             _ => None,
@@ -117,11 +130,13 @@ impl Take {
             course: Span { from, to: to.max(from + 1) },
             subject: Subject::default(),
             has_replica_details: false,
+            edits: Edits::default(),
         };
         match moments {
             Some(moments) => take.set_scenes(division::by_moments(timeline, moments)),
             None => take.divide_by_captions(),
         }
+        take.apply_edits();
         take
     }
 
@@ -151,7 +166,7 @@ impl Take {
 
     /// The storyboard's moment that a scene shows.
     pub(crate) fn moment(&self, scene: usize) -> Option<&Moment> {
-        let text = &self.scenes.get(scene)?.said;
+        let text = self.scenes.get(scene)?.said.unedited();
         // The moments are computed only for a scene that needs them.
         let is_moment = matches!(text, ShotText::Moment(_) | ShotText::Result);
         text.moment(is_moment.then(|| self.storyboard.moments())??)
@@ -211,7 +226,10 @@ impl Take {
 
     pub(crate) fn has_engine_captions(&self) -> bool {
         self.scenes.iter().any(|shot| {
-            matches!(shot.said, ShotText::Event(_) | ShotText::Step | ShotText::Moment(_))
+            matches!(
+                shot.said.unedited(),
+                ShotText::Event(_) | ShotText::Step | ShotText::Moment(_)
+            )
         })
     }
 
@@ -280,6 +298,11 @@ impl Take {
     pub fn text(&self, scene: usize, lang: Lang) -> String {
         match self.scenes.get(scene).map(|scene| &scene.said) {
             Some(ShotText::Author(text)) => in_language(lang, text).unwrap_or_default().to_owned(),
+            Some(ShotText::Edited(edit, _)) => edit
+                .caption()
+                .and_then(|text| in_language(lang, text))
+                .unwrap_or_default()
+                .to_owned(),
             Some(ShotText::Event(id)) => {
                 self.with_unreported_loss(scene, self.tell(*id, lang).what, lang)
             }

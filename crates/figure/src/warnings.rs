@@ -75,7 +75,7 @@ impl Figure {
         {
             general.push((line("contrast"), author::no_caption(lang)));
         }
-        if !self.scenario.details().is_empty()
+        if self.scenario.adds_to_picture()
             && self.takes.iter().any(|take| omits_details(take, lang))
         {
             general.push((line("show"), author::no_room(lang)));

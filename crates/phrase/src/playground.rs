@@ -27,6 +27,7 @@ pub enum Text {
     StartOver = Key::PlayStartOver as isize,
     Detailed = Key::PlayDetailed as isize,
     Share = Key::PlayShare as isize,
+    MakeFigure = Key::PlayMakeFigure as isize,
     Edit = Key::PlayEdit as isize,
     ActionsOmitted = Key::PlayActionsOmitted as isize,
     OpenFull = Key::PlayOpenFull as isize,

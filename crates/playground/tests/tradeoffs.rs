@@ -151,12 +151,30 @@ fn a_loss_that_is_avoided_by_waiting_shows_both() {
     let [one, two] = ["min=1", "min=2"].map(|min| cell("last-copy-dies", min));
     let (waits, loses) =
         (CellLabel::beside(&two, &one, Lang::En), CellLabel::beside(&one, &two, Lang::En));
-    assert!(waits.headline.ends_with(" s") && waits.details == ["0 lost"], "{waits:?}");
+    assert!(
+        waits.headline.ends_with(" s") && waits.details == ["until a replica is back", "0 lost"],
+        "{waits:?}"
+    );
     assert!(loses.headline.ends_with(" lost") && loses.details[0].ends_with(" s"), "{loses:?}");
 
     // An outage that is the same on both sides is not left out beside the loss.
     let [one, all] = ["acks=1", ""].map(|acks| cell("crash-mid-write", acks));
     assert_eq!(CellLabel::beside(&one, &all, Lang::En).details, ["10 s"]);
+}
+
+#[test]
+fn an_outage_that_ends_only_with_a_restart_says_so() {
+    let label = |settings| {
+        CellLabel::beside(
+            &cell("crash-mid-write", settings),
+            &cell("crash-mid-write", ""),
+            Lang::En,
+        )
+    };
+    for settings in ["min=3", "rf=1&min=1"] {
+        assert_eq!(label(settings).details[0], "until a replica is back", "{settings}");
+    }
+    assert_eq!(label("min=1").details, [""; 0], "an election ends this outage");
 }
 
 #[test]

@@ -57,6 +57,8 @@ pub enum Detail {
     Describe,
     /// The metric with this name.
     Metric(&'static str),
+    /// The run's result as the last scene, also if the script has captions.
+    Result,
 }
 
 impl Detail {
@@ -72,6 +74,7 @@ impl Detail {
         ("replicas", Detail::Replicas),
         ("effects", Detail::Effects),
         ("describe", Detail::Describe),
+        ("result", Detail::Result),
         metric("UnderReplicatedPartitions"),
         metric("UnderMinIsrPartitionCount"),
         metric("AtMinIsrPartitionCount"),
@@ -84,7 +87,14 @@ impl Detail {
     /// Whether the detail is an offset or a file of each replica. Such a detail includes each replica's own high watermark.
     #[must_use]
     pub fn is_of_replica(self) -> bool {
-        !matches!(self, Detail::Replicas | Detail::Effects | Detail::Describe | Detail::Metric(_))
+        !matches!(
+            self,
+            Detail::Replicas
+                | Detail::Effects
+                | Detail::Describe
+                | Detail::Metric(_)
+                | Detail::Result
+        )
     }
 }
 

@@ -19,7 +19,7 @@ pub use crate::compat::history::{skipped, text};
 use crate::format::{duration, template_source};
 use crate::model::{Scenario, Statement};
 use crate::outcome::user_partitions;
-use crate::parse::USER_ACTIONS;
+use crate::parse::{MOMENT, USER_ACTIONS};
 use crate::recording::FrameCause;
 use crate::retold::between;
 use crate::roles::{BrokerRef, Names, Role, Selector, TemplateKind};
@@ -198,8 +198,10 @@ impl<'a> Writer<'a> {
     }
 
     fn after_script(source: &str, timeline: &'a Timeline, cut: u32) -> Self {
-        let mut lines: Vec<String> =
-            source.lines().take(cut.saturating_sub(1) as usize).map(str::to_owned).collect();
+        let played = source.lines().take(cut.saturating_sub(1) as usize);
+        // A `moment` statement describes the run without the user's actions.
+        let played = played.filter(|line| line.split_whitespace().next() != Some(MOMENT));
+        let mut lines = Vec::from_iter(played.map(str::to_owned));
         let kept = || timeline.model().script.iter().filter(|it| it.line < cut);
         if !kept().any(|it| it.is_user_action) {
             if kept().any(|it| is_stop_if(&it.action)) {

@@ -31,6 +31,8 @@ pub mod judge;
 pub mod library;
 pub mod link;
 pub mod model;
+#[doc(hidden)]
+pub mod moment_edit;
 mod near;
 pub mod notes;
 pub mod outcome;

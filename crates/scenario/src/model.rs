@@ -18,6 +18,7 @@ pub use build::ClusterSetup;
 
 use crate::concept::{Concept, Detail};
 use crate::generations::Generations;
+use crate::moment_edit::MomentEdit;
 use crate::script::{Action, Text, TopicSetup, own_partitions, partition_in};
 use crate::settings::{Setting, Settings};
 
@@ -69,6 +70,7 @@ pub struct Scenario {
     pub(crate) controls: Vec<Setting>,
     pub(crate) hidden: Vec<Concept>,
     pub(crate) details: Vec<Detail>,
+    pub(crate) moment_edits: Vec<MomentEdit>,
     pub(crate) is_own_cluster: bool,
     pub(crate) generation: Generation,
     pub(crate) brokers: Vec<BrokerId>,
@@ -139,6 +141,12 @@ impl Scenario {
         hidden: &[Concept] = &it.hidden;
         /// What a figure adds to its picture.
         details: &[Detail] = &it.details;
+        /// Whether `show` names something that takes room in the picture.
+        adds_to_picture: bool = it.details.iter().any(|detail| *detail != Detail::Result);
+        /// Whether a figure ends with the result, whatever captions the script has.
+        shows_result: bool = it.details.contains(&Detail::Result);
+        /// Whether it has a `moment` statement.
+        edits_moments: bool = !it.moment_edits.is_empty();
         /// Whether the playground plays its failures on this cluster.
         is_own_cluster: bool = it.is_own_cluster;
         /// The brokers, ascending.

@@ -71,6 +71,7 @@ pub fn with_settings(scenario: &Scenario, overrides: &Settings) -> Scenario {
     }
     Scenario {
         contrast: None,
+        moment_edits: Vec::new(),
         generation: config.generation,
         topics: topics.collect(),
         brokers: config.brokers,

@@ -47,7 +47,13 @@ fn film(size: PictureSize, lang: Lang) -> Value {
     });
     store.apply(Intent::Resize(size.width, size.height));
     let (mut frames, mut shown) = (Vec::new(), json!({}));
+    let moments = store.moments().into_iter().flat_map(|moments| &moments.list);
+    let mut moments = Vec::from_iter(moments.map(|moment| json!({ "title": moment.title(lang) })));
     loop {
+        // A paused film shows the last frame of a moment, from which it can go on at once.
+        if let Some(index) = store.moment_index() {
+            moments[index]["frame"] = json!(frames.len());
+        }
         let mut parts = parts(&store);
         parts.retain(|(name, part)| std::mem::replace(&mut shown[*name], json!(part)) != *part);
         frames.push(Value::from_iter(parts));
@@ -61,6 +67,11 @@ fn film(size: PictureSize, lang: Lang) -> Value {
         "tagline": moments::tagline(lang),
         "showResult": words::show(lang),
         "nextStep": Step::LeaderAcks.question(Some(&first_link().slug), lang),
+        "play": Label::Play.text(lang),
+        "pause": Label::Pause.text(lang),
+        "back": Label::StepBack.text(lang),
+        "step": Label::Step.text(lang),
+        "moments": moments,
         "frameMs": FRAME_MS,
         "frames": frames,
     })

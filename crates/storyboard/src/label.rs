@@ -108,6 +108,10 @@ impl CellLabel {
             } else {
                 label.headline = outage(lang, &time);
             }
+            // The script decides how long a replica is away, so the time alone would look like a limit.
+            if run.writes.below_minimum >= OUTAGE_MS || own.went_offline {
+                label.details.push(words::until_replica(lang));
+            }
         }
         if run.keeps_records() && other.outcome.lost > 0 {
             label.details.push(lost(lang, 0));

@@ -12,8 +12,10 @@ const ONLY_FOR_NPM = /^api$/;
 const NOT_FOR_EMBEDS = [
   ONLY_FOR_NPM,
   /\.(br|gz)$/,
-  /^(before|cluster_bg|docs|foresee_bg|learn|library|offline|played|robots|search|sitemap|story)\b/,
-  // Of a library scenario's pages and pictures, a figure loads only the poster.
+  /^(before|cluster_bg|docs|foresee_bg|learn|library|offline|played|robots|sitemap|story)\b/,
+  // The editor's picker runs search.js on entries of its own.
+  /^search$/,
+  // Of a library scenario's pages and pictures, the editor loads only the poster.
   /^(en|ko)\/(?!.*-1\.svg$)/,
   // A site generator would turn these into pages.
   /\.md$/,

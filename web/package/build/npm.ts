@@ -15,11 +15,14 @@ import { copyLicenses, repository } from "./folders.ts";
 const EXPORTS = { ".": "index", "./elements": "elements", "./remark": "remark", "./markdown-it": "markdown-it", "./assets": "assets" };
 
 const DEPENDENCIES = [
-  "github-slugger", "highlight.js", "markdown-it", "markdown-it-cjk-friendly", "markdown-it-footnote", "markdown-it-mark", "mdast-util-from-markdown",
+  "fflate", "github-slugger", "highlight.js", "markdown-it", "markdown-it-cjk-friendly", "markdown-it-footnote", "markdown-it-mark", "mdast-util-from-markdown",
   "smol-toml", "xss", "yaml",
 ] as const;
 
 const dependencies = Object.fromEntries(DEPENDENCIES.map((name) => [name, `^${tools.devDependencies[name]}`]));
+
+/** A native module that only `highwater markdown` needs. */
+const optionalDependencies = { "@resvg/resvg-js": `^${tools.devDependencies["@resvg/resvg-js"]}` };
 
 const source = (name: string) => join(repository, `web/package/src/${name}.ts`);
 const types = (name: string) => `./types/package/src/${name}.d.ts`;
@@ -39,6 +42,7 @@ function manifest(version: string): object {
     types: types("index"),
     exports: { ...Object.fromEntries(exports), "./package.json": "./package.json" },
     dependencies,
+    optionalDependencies,
   };
 }
 
@@ -90,7 +94,7 @@ export async function packNpm({ dist, assets, folder, output, version }: Options
     splitting: true,
     format: "esm",
     target: "es2020",
-    external: ["node:*", ...Object.keys(dependencies)],
+    external: ["node:*", ...Object.keys({ ...dependencies, ...optionalDependencies })],
     define: { PACKAGE_VERSION: JSON.stringify(version) },
     plugins: [engine(dist)],
     logLevel: "warning",
@@ -98,6 +102,7 @@ export async function packNpm({ dist, assets, folder, output, version }: Options
   writeTypes(folder);
   copyLicenses(folder);
   cpSync(assets, join(folder, "assets"), { recursive: true });
+  cpSync(join(repository, "crates/raster/fonts"), join(folder, "fonts"), { recursive: true });
   // The other pages of the manual are not in the package, so links to them become text.
   const manual = readFileSync(join(repository, "docs/package.md"), "utf8");
   writeFileSync(join(folder, "README.md"), manual.replace(/\[([^\]]+)\]\(([\w-]+\.md)[^)]*\)/g, "$1 (`docs/$2`)"));

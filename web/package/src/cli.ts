@@ -1,17 +1,19 @@
 #!/usr/bin/env node
 // The package's `highwater` command.
 
-import { existsSync, mkdirSync, renameSync, rmSync, statSync, writeFileSync } from "node:fs";
+import { existsSync, mkdirSync, readFileSync, statSync, writeFileSync } from "node:fs";
 import { dirname, extname, join } from "node:path";
 import { parseArgs } from "node:util";
 
+import { blogScriptName, skinSnippet } from "../../export/blog.ts";
 import { isMarkdown, looksLikeNote } from "../../note/syntax.ts";
 import { copyAssets } from "./assets.ts";
 import type { Attributes } from "./attributes.ts";
 import { type Block, locate } from "./blocks.ts";
 import { compile, type CompiledFigure, type CompileOptions } from "./compile.ts";
-import { messageOf, ScenarioError } from "./error.ts";
+import { ScenarioError } from "./error.ts";
 import { notePage, scenarioPage } from "./html.ts";
+import { EXIT, printable, replace, report, writeNew } from "./output.ts";
 import { readSources, type Source } from "./sources.ts";
 import type { Problem } from "./types.ts";
 
@@ -21,6 +23,8 @@ Usage:
   highwater check SOURCE...             Report syntax errors, failed expectations, stuck scripts and warnings
   highwater render SOURCE... [OPTIONS]  Check scenarios and draw them as SVG
   highwater html SOURCE [OPTIONS]       Make one HTML file of a note or a scenario; it needs no server
+  highwater markdown NOTE [OPTIONS]     Save a note as Markdown with pictures, for velog, GitHub and Notion
+  highwater blog-script --lang en|ko    Write the one script that a blog's skin needs, as on Tistory
   highwater assets FOLDER               Copy the files that figures load, for example to public/highwater
   highwater --help | --version
 
@@ -46,9 +50,12 @@ Options of html:
       --no-breaks       Join the lines of a paragraph
       --moment, --scene, --side, --settings, --before, --lang, --theme  As for render
 
-Exit codes: 0 success, 1 a check failed or a script ended early, 2 bad input, 3 unwritable output.`;
+Options of markdown and blog-script:
+  -o, --output FOLDER   By default NOTE-with-pictures, or this folder for the script; NAME.zip packs a note
+      --force           Replace existing files
+      --narrow, --lang  As for render
 
-const EXIT = { failed: 1, badInput: 2, notWritten: 3 };
+Exit codes: 0 success, 1 a check failed or a script ended early, 2 bad input, 3 unwritable output.`;
 
 const FIGURE_OPTIONS = {
   output: { type: "string", short: "o" },
@@ -65,15 +72,7 @@ const RENDER_OPTIONS = { ...FIGURE_OPTIONS, "out-dir": { type: "string" }, anima
 
 const HTML_OPTIONS = { ...FIGURE_OPTIONS, controls: { type: "string" }, breaks: { type: "boolean" }, "no-breaks": { type: "boolean" } } as const;
 
-/** Escapes the characters that a terminal would interpret. */
-function printable(text: string): string {
-  return text.replace(/(?![\n\t])[\p{Cc}\p{Bidi_Control}]/gu, (character) => `\\u${character.charCodeAt(0).toString(16).padStart(4, "0")}`);
-}
-
-function report(error: unknown, code: number): void {
-  console.error(printable(messageOf(error)));
-  process.exitCode = Math.max(Number(process.exitCode ?? 0), code);
-}
+const MARKDOWN_OPTIONS = { output: FIGURE_OPTIONS.output, lang: FIGURE_OPTIONS.lang, narrow: { type: "boolean" }, force: { type: "boolean" } } as const;
 
 /** Reports the warnings and errors of a block, and returns its figure if it has no errors. */
 function compileBlock(block: Block, file: string, options: CompileOptions): CompiledFigure | undefined {
@@ -147,12 +146,8 @@ function save(path: string, svg: string): void {
 
 async function writeNote(file: string, output: string, overrides: Attributes, breaks?: boolean): Promise<void> {
   const { readNote } = await import("./note.ts");
-  let note;
-  try {
-    note = readNote(file, breaks, (problem, isError) => report(problem, isError ? EXIT.badInput : 0));
-  } catch (error) {
-    return report(error, EXIT.badInput);
-  }
+  const note = readNote(file, breaks);
+  if (!note) return;
   const lang = overrides.lang ?? note.lang;
   const figures = note.blocks.flatMap((block) => compileBlock(block, file, { defaults: { lang: lang.startsWith("ko") ? "ko" : "en" }, overrides }) ?? []);
   if (!process.exitCode) replace(output, notePage(note, lang, figures));
@@ -173,17 +168,21 @@ async function html(args: string[]): Promise<void> {
   replace(path, scenarioPage(passed[0], passed[0].attributes));
 }
 
-/** An existing file stays whole if the write fails, as on a full disk. */
-function replace(path: string, content: string): void {
-  const temporary = `${path}.${process.pid}.tmp`;
-  mkdirSync(dirname(path), { recursive: true });
-  try {
-    writeFileSync(temporary, content);
-    renameSync(temporary, path);
-  } finally {
-    rmSync(temporary, { force: true });
-  }
-  console.log(printable(path));
+async function markdown(args: string[]): Promise<void> {
+  const { positionals, values } = parseArgs({ args, allowPositionals: true, options: MARKDOWN_OPTIONS });
+  const [file] = positionals;
+  if (positionals.length !== 1 || !isMarkdown(file)) throw new Error("expected one Markdown file");
+  const { writeMarkdown } = await import("./markdown.ts");
+  await writeMarkdown(file, values, (block, lang) => compileBlock(block, file, { defaults: { lang } }));
+}
+
+function blogScript(args: string[]): void {
+  const { output, lang, force } = MARKDOWN_OPTIONS;
+  const { values } = parseArgs({ args, options: { output, lang, force } });
+  if (values.lang !== "ko" && values.lang !== "en") throw new Error("expected --lang ko or --lang en");
+  const name = blogScriptName(values.lang);
+  writeNew(new Map([[join(values.output ?? ".", name), readFileSync(new URL(`../assets/${name}`, import.meta.url))]]), values.force);
+  if (!process.exitCode) console.log(`\nUpload this file to your skin, and paste these lines before </head>:\n\n${skinSnippet(values.lang)}`);
 }
 
 function assets(args: string[]): void {
@@ -199,8 +198,10 @@ async function main([command, ...args]: string[]): Promise<void> {
   else if (command === "check") check(args);
   else if (command === "render") render(args);
   else if (command === "html") await html(args);
+  else if (command === "markdown") await markdown(args);
+  else if (command === "blog-script") blogScript(args);
   else if (command === "assets") assets(args);
-  else throw new Error(command ? `unknown command \`${command}\`; the npm package has check, render, html and assets` : USAGE);
+  else throw new Error(command ? `unknown command \`${command}\`; the npm package has check, render, html, markdown, blog-script and assets` : USAGE);
 }
 
 process.stdout.on("error", (error: NodeJS.ErrnoException) => {

@@ -1,7 +1,15 @@
 // The element that the plugins put in place of a block.
 
+import { gzipSync } from "node:zlib";
+
+import { buildId } from "package:data";
+import { Player } from "wasm:api";
+
+import { scenesAttribute } from "../../figure/stored/format.ts";
+import { recordScenes } from "../../figure/stored/record.ts";
 import { normalizeLines } from "../../note/encoding.ts";
 import { isMarkdown } from "../../note/syntax.ts";
+import type { Attributes } from "./attributes.ts";
 import { type Block, findBlocks, locate } from "./blocks.ts";
 import { compile } from "./compile.ts";
 import { ScenarioError } from "./error.ts";
@@ -27,6 +35,7 @@ export function toFigure(block: Block, path: string | undefined, { lang, theme }
       // Frameworks take `controls` for the boolean attribute of <video>, and drop its value.
       ...(controls !== undefined && { "data-controls": controls }),
       ...attributes,
+      ...storedScenes(result.text, attributes),
     },
     poster: {
       src: `data:image/svg+xml;base64,${Buffer.from(picture.svg).toString("base64")}`,
@@ -35,6 +44,15 @@ export function toFigure(block: Block, path: string | undefined, { lang, theme }
       height: "430",
     },
   };
+}
+
+/** A figure without `lang` takes the language of its page, which a plugin doesn't know. Two runs are not stored. */
+function storedScenes(text: string, { lang, settings = "", before }: Attributes): Record<string, string> {
+  if (before !== undefined) return {};
+  return Object.fromEntries((lang ? [lang] : ["ko", "en"]).map((language) => {
+    const scenes = recordScenes(Player, buildId, { text, lang: language, settings: [settings] });
+    return [scenesAttribute(language), gzipSync(JSON.stringify(scenes), { level: 9 }).toString("base64")];
+  }));
 }
 
 /** Generators remove front matter and expand includes before parsing, so the block's line is looked up in the file. */

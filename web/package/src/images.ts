@@ -1,7 +1,7 @@
 // Finds and reads a note's local images.
 
 import { existsSync, readFileSync, statSync } from "node:fs";
-import { basename, dirname, extname, join, resolve } from "node:path";
+import { basename, dirname, extname, join, resolve, sep } from "node:path";
 import { fileURLToPath } from "node:url";
 
 import { MAX_IMAGE_MEGABYTES } from "../../note/addresses.ts";
@@ -24,7 +24,12 @@ function foldersUpToProject(folder: string): string[] {
 
 const withStaticFolders = (roots: string[]) => roots.flatMap((root) => STATIC_FOLDERS.map((name) => join(root, name)));
 
-export function imageFinder(note: string, vault?: string): NoteOptions["findImage"] {
+/** Gives an image its address in the output. */
+export type ImageAddress = (path: string, content: Buffer, type: string) => string;
+
+export const dataUrl: ImageAddress = (_, content, type) => `data:${type};base64,${content.toString("base64")}`;
+
+export function imageFinder(note: string, vault: string | undefined, address: ImageAddress): NoteOptions["findImage"] {
   const folder = dirname(resolve(note));
   const parents = foldersUpToProject(folder);
   const siteFolders = withStaticFolders([".", ...parents]);
@@ -52,6 +57,6 @@ export function imageFinder(note: string, vault?: string): NoteOptions["findImag
     if (!type) throw new Error(`expected one of ${imageExtensions()}`);
     const bytes = statSync(path).size;
     if (bytes > MAX_IMAGE_MEGABYTES * 1e6) throw new Error(`larger than ${MAX_IMAGE_MEGABYTES} MB`);
-    return { url: `data:${type};base64,${readFileSync(path).toString("base64")}`, bytes };
+    return { url: address(path.replaceAll(sep, "/"), readFileSync(path), type), bytes };
   };
 }

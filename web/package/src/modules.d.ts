@@ -10,6 +10,7 @@ declare module "wasm:api" {
   export function playgroundScenarios(): [name: string, text: string][];
   export function compareFailures(settings: string): string;
   export function stress(settings: string, options: { seed: number; incidents: number; mix: [string, number][]; maxFaults?: number }): string;
+  export const Player: typeof import("wasm:player").Player;
   export function checkControls(names: string): void;
 
   export class ParsedScenario {
@@ -32,6 +33,8 @@ declare module "wasm:api" {
 declare module "package:data" {
   /** Gzip in base64. Every bundler can handle a string, while each has its own way to load a `.wasm` file. */
   export const wasm: string;
+  /** The build of the package's assets. */
+  export const buildId: string;
   export const catalogs: Record<string, string>;
   export const scenarios: Record<string, string>;
 }

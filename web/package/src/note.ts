@@ -1,28 +1,36 @@
-// Renders a note from the file system. The command loads this module only for `html`.
+// Renders a note from the file system. The command loads this module only for `html` and `markdown`.
 
 import { basename, extname } from "node:path";
 
 import words from "../../../crates/phrase/words/note/en.json" with { type: "json" };
 import { describeProblem } from "../../note/problems.ts";
 import { type Note, renderNote } from "../../note/render.ts";
+import { restoreBlocks } from "../../note/stored-block.ts";
 import { ScenarioError } from "./error.ts";
 import { readText } from "./files.ts";
-import { imageFinder } from "./images.ts";
+import { dataUrl, type ImageAddress, imageFinder } from "./images.ts";
+import { EXIT, report } from "./output.ts";
 import { keepsLineBreaks, vaultOf } from "./vault.ts";
 
-export function readNote(path: string, breaks: boolean | undefined, report: (problem: Error, isError: boolean) => void): Note {
-  const vault = vaultOf(path);
-  const note = renderNote(readText(path), {
-    name: basename(path, extname(path)).normalize(),
-    isInVault: vault !== undefined,
-    breaks: breaks ?? (vault ? keepsLineBreaks(vault) : undefined),
-    findImage: imageFinder(path, vault),
-  });
+/** Reports the note's problems. Undefined if the file can't be read. */
+export function readNote(path: string, breaks: boolean | undefined, address: ImageAddress = dataUrl): Note | undefined {
+  let note;
+  try {
+    const vault = vaultOf(path);
+    note = renderNote(restoreBlocks(readText(path), true), {
+      name: basename(path, extname(path)).normalize(),
+      isInVault: vault !== undefined,
+      breaks: breaks ?? (vault ? keepsLineBreaks(vault) : undefined),
+      findImage: imageFinder(path, vault, address),
+    });
+  } catch (error) {
+    return void report(error, EXIT.badInput);
+  }
   const errorsFirst = ["error", "warning"].flatMap((wanted) => note.problems.filter(({ severity }) => severity === wanted));
   for (const problem of errorsFirst) {
     const isError = problem.severity === "error";
     const message = (isError ? "" : "warning: ") + describeProblem(problem, words.problems);
-    report(new ScenarioError([{ line: problem.line, message }], path), isError);
+    report(new ScenarioError([{ line: problem.line, message }], path), isError ? EXIT.badInput : 0);
   }
   return note;
 }

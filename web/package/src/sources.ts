@@ -4,6 +4,7 @@ import { statSync } from "node:fs";
 import { basename, extname, relative } from "node:path";
 import { gunzipSync } from "node:zlib";
 
+import { restoreBlocks } from "../../note/stored-block.ts";
 import { isMarkdown } from "../../note/syntax.ts";
 import { type Block, findBlocks } from "./blocks.ts";
 import { library, libraryFigures, loadSync } from "./engine.ts";
@@ -19,7 +20,7 @@ function fromFile(file: string, name: string): Source[] {
   const text = readText(file);
   const stem = name.slice(0, name.length - extname(name).length);
   if (!isMarkdown(file)) return [{ text, meta: "", line: 0, file, output: `${stem}.svg` }];
-  return findBlocks(text, file).map((block, index) => ({ ...block, file, output: `${stem}-${index + 1}.svg` }));
+  return findBlocks(restoreBlocks(text, true), file).map((block, index) => ({ ...block, file, output: `${stem}-${index + 1}.svg` }));
 }
 
 function fromLibrary(name: string): Source[] {

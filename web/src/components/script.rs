@@ -23,6 +23,11 @@ pub(super) fn editor_href(store: &Store) -> String {
     format!("write.html?lang={}#settings={settings}{before}&text={text}", store.lang.tag())
 }
 
+/// The same as a figure that ends with the run's result. `None` if the user's actions can't be written as text.
+pub(super) fn figure_href(store: &Store) -> Option<String> {
+    store.derived().history.as_ref().map(|_| editor_href(store).replacen('#', "#figure&", 1))
+}
+
 #[component]
 pub(crate) fn Script(WithSlot { ui, slot }: &WithSlot) -> Html {
     let (store, lang) = (ui.store(), ui.lang);

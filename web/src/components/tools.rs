@@ -1,4 +1,4 @@
-//! The row below the playback controls: the timeline's legend, undo, the level of detail and Share.
+//! The row below the playback controls: the timeline's legend, undo, the level of detail, Make a figure and Share.
 
 use highwater_phrase::playground::{Text, redo};
 use highwater_phrase::{Label, Lang, result, tradeoffs};
@@ -6,6 +6,7 @@ use highwater_scenario::failures;
 use yew::prelude::*;
 
 use super::controls::Select;
+use super::script::figure_href;
 use super::{Ui, filtered};
 use crate::intent::{Intent, SearchWish, StepMode};
 use crate::store::Detail;
@@ -57,6 +58,9 @@ pub(crate) fn Tools(ui: &Ui) -> Html {
             }
             <Select id="detail" label={result::detail(lang)} options={DETAILS.map(|detail| option(detail, lang)).to_vec()}
                 value={option(store.options.detail(), lang).0} {onchange} />
+            if !store.options.embed && let Some(href) = figure_href(&store) {
+                <a data-testid="make-figure" {href}>{ Text::MakeFigure.text(lang) }</a>
+            }
             { ui.button("share", Text::Share.text(lang), Intent::Share) }
         </div>
     }

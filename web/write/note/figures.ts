@@ -4,6 +4,7 @@ import type * as wasm from "wasm:editor";
 
 import { figureWithPoster } from "../../export/html.ts";
 import { escapeHtml, tag } from "../../export/markup.ts";
+import { openPlayer } from "../../figure/open.ts";
 import { type FigureSource, resolveBlock } from "../../note/library.ts";
 import { parseAttributes, toRenderOptions } from "../../package/src/attributes.ts";
 import type { Block } from "../../package/src/blocks.ts";
@@ -21,6 +22,8 @@ export interface CheckedBlock {
   optionsError?: string;
   /** Undefined for a block with errors. */
   figure?: FigureSource;
+  /** The lines that were played, with their scenes. */
+  sides?: wasm.Report["sides"];
 }
 
 function reasonOf(error: unknown): string {
@@ -52,11 +55,16 @@ export class Figures {
     });
   }
 
-  async withPoster(figure: FigureSource, noteLanguage: string): Promise<string> {
-    const language = (figure.attributes.lang ?? noteLanguage).startsWith("ko") ? "ko" : "en";
+  /** The figure with its language, whose catalog is then installed. */
+  async inLanguage({ text, attributes }: FigureSource, noteLanguage: string): Promise<FigureSource> {
+    const language = (attributes.lang ?? noteLanguage).startsWith("ko") ? "ko" : "en";
     if (!this.catalogs.has(language)) this.engine.installCatalog(language, await fetchCatalog(language));
     this.catalogs.add(language);
-    return figureWithPoster(figure.text, { lang: language, ...figure.attributes }, this.poster(figure, language));
+    return { text, attributes: { ...attributes, lang: language } };
+  }
+
+  withPoster(figure: FigureSource): string {
+    return figureWithPoster(figure.text, figure.attributes, this.poster(figure, figure.attributes.lang ?? lang));
   }
 
   /** The block for a library figure, with those of the controls that would get no warning. */
@@ -70,22 +78,21 @@ export class Figures {
     try {
       const options = parseAttributes(meta);
       const figure = resolveBlock(text, options, this.library);
-      const problems = this.engine.check(text, lang, figure.text === text ? undefined : figure.text, options.settings, options.controls).diagnostics;
+      const { diagnostics: problems, sides } = this.engine.check(text, lang, figure.text === text ? undefined : figure.text, options.settings, options.controls);
       if (problems.some(({ severity }) => severity === "error")) return { problems };
       // Drawing the poster validates the options.
       if (meta) this.poster(figure, lang);
-      return { problems, figure };
+      // The lines of a library figure are not those of its block.
+      return { problems, figure, sides: figure.text === text ? sides : undefined };
     } catch (error) {
       return { problems: [], optionsError: format(messages.badOptions, { reason: reasonOf(error) }) };
     }
   }
 
   private poster({ text, attributes }: FigureSource, language: string): { svg: string; captions: string[] } {
-    const { scene, moment, side, theme = "auto" } = toRenderOptions(attributes);
-    const player = this.engine.Player.open(text, attributes.settings ?? "", attributes.controls ?? null, language, scene !== undefined && moment === undefined);
+    const { scene, moment, theme = "auto" } = toRenderOptions(attributes);
+    const player = openPlayer(this.engine.Player, text, attributes, language);
     try {
-      if (side) player.choose(side - 1);
-      player.compare(attributes.before);
       return { svg: player.still((moment ?? scene ?? 1) - 1, theme), captions: player.outline().scenes.map(({ lead, rest }) => lead + rest) };
     } finally {
       player.free();

@@ -2,9 +2,11 @@
 
 import { PAGE_CSS } from "../../export/page-style.ts";
 import { element, styleSheet } from "../../figure/dom.ts";
+import type { HighwaterFigure } from "../../figure/figure.d.ts";
 import { decoded } from "../../note/addresses.ts";
 import { NOTE_CSS } from "../../note/style.ts";
-import type { Content } from "./preview.ts";
+import { PART_MARK } from "../../note/syntax.ts";
+import type { Content, Place } from "./preview.ts";
 
 /** A figure with errors keeps its height, so that the text below it stays in place. */
 const FRAME_CSS = ".broken-figure { display: grid; place-items: center; height: 430px; border: 1px dashed var(--red); border-radius: 12px; }";
@@ -45,16 +47,34 @@ function update(html: string): void {
   for (const node of shown.slice(start, shown.length - end)) node.remove();
 }
 
+function partAt(index: number): Element | null {
+  const walker = document.createTreeWalker(main, NodeFilter.SHOW_COMMENT, ({ nodeValue }) => (nodeValue === PART_MARK ? NodeFilter.FILTER_ACCEPT : NodeFilter.FILTER_SKIP));
+  let count = 0;
+  while (count <= index && walker.nextNode()) count += 1;
+  return walker.currentNode instanceof Comment ? walker.currentNode.nextElementSibling : main.firstElementChild;
+}
+
+/** Scrolls only if the place is out of view. `scrollIntoView` would also scroll the page around the frame. */
+function reveal({ part, figure }: Place): void {
+  const shown = figure ? main.querySelectorAll("highwater-figure[data-source], .broken-figure")[figure.index] : partAt(part);
+  if (!shown) return;
+  const { top, bottom } = shown.getBoundingClientRect();
+  const isInView = bottom - top > innerHeight ? top < innerHeight / 2 && bottom > innerHeight / 2 : top >= 0 && bottom <= innerHeight;
+  if (!isInView) scrollBy(0, top - Math.max(0, (innerHeight - (bottom - top)) / 3));
+  const player = shown as Partial<HighwaterFigure>;
+  if (figure?.scenes) player.go?.(figure.scenes[player.state?.side ?? 0] ?? 1);
+}
+
 document.adoptedStyleSheets = [styleSheet(PAGE_CSS + NOTE_CSS + FRAME_CSS)];
 
-addEventListener("message", ({ source, data }: MessageEvent<Content>) => {
+addEventListener("message", ({ source, data }: MessageEvent<Content | Place>) => {
   if (source !== parent) return;
+  if ("part" in data) return reveal(data);
   for (const [id, url] of data.images) images.set(id, url);
   // A figure reads the language when it is created.
   if (document.documentElement.lang !== data.lang) main.replaceChildren();
   document.documentElement.lang = data.lang;
   update(data.html);
-  if (data.reveal !== undefined) scrollTo(0, main.querySelectorAll<HTMLElement>("highwater-figure, .broken-figure")[data.reveal]?.offsetTop ?? scrollY);
 });
 
 // Neither a link nor a dropped file may replace the preview.

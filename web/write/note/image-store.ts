@@ -47,9 +47,12 @@ export class ImageStore {
     if (ids.length > 0) await delMany(ids, store);
   }
 
+  content(id: string): Uint8Array<ArrayBuffer> {
+    return Uint8Array.from(atob(this.urls.get(id)?.split(",")[1] ?? ""), (character) => character.charCodeAt(0));
+  }
+
   blob(id: string): Blob {
-    const [, type, , base64] = this.urls.get(id)?.split(/[:;,]/) ?? [];
-    return new Blob([Uint8Array.from(atob(base64), (character) => character.charCodeAt(0))], { type });
+    return new Blob([this.content(id)], { type: this.urls.get(id)?.split(/[:;]/)[1] });
   }
 
   bytes(id: string): number {

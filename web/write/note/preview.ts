@@ -10,13 +10,20 @@ export interface Content {
   html: string;
   /** Data URLs by id. */
   images: Map<string, string>;
-  /** The index of a figure to scroll to. */
-  reveal?: number;
+}
+
+/** Where the editor's cursor is. */
+export interface Place {
+  /** The index of a top-level part of the note, or -1 before the first. */
+  part: number;
+  /** The figure whose block has the cursor, with the scene for each side of its switch. */
+  figure?: { index: number; scenes?: number[] };
 }
 
 export class NotePreview {
   readonly root: HTMLIFrameElement;
   private content?: Content;
+  private place?: Place;
   /** The ids of the images that the frame has. */
   private readonly sent = new Set<string>();
 
@@ -33,6 +40,7 @@ export class NotePreview {
     this.root.addEventListener("load", () => {
       this.sent.clear();
       if (this.content) this.show(this.content);
+      if (this.place) this.reveal(this.place);
     });
   }
 
@@ -41,5 +49,10 @@ export class NotePreview {
     const images = new Map([...content.images].filter(([id]) => !this.sent.has(id)));
     for (const id of images.keys()) this.sent.add(id);
     this.root.contentWindow?.postMessage({ ...content, images }, "*");
+  }
+
+  reveal(place: Place): void {
+    this.place = place;
+    this.root.contentWindow?.postMessage(place, "*");
   }
 }

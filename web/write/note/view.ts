@@ -6,21 +6,25 @@ import { singleFile } from "../../export/html.ts";
 import { loadRuntime } from "../../export/runtime.ts";
 import { button, element } from "../../figure/dom.ts";
 import { MAX_IMAGE_MEGABYTES } from "../../note/addresses.ts";
-import { renderNote } from "../../note/render.ts";
+import type { FigureSource } from "../../note/library.ts";
+import { type Note, renderNote } from "../../note/render.ts";
 import { NOTE_CSS } from "../../note/style.ts";
 import { imageExtensions, imageType } from "../../note/syntax.ts";
+import { NoteWithPictures } from "../../note/with-pictures.ts";
 import { download, format, nameAndSize } from "../../share/text.ts";
+import { loadArchiveBundle } from "../bundles.ts";
 import { type Draft, type Drafts, draftName, NEW_NOTE, type NoteData } from "../drafts.ts";
 import type { Editor } from "../editor.ts";
 import { filePicker } from "../file-picker.ts";
 import type { LanguageService } from "../language.ts";
-import { type Engine, Figures, previewHtml } from "./figures.ts";
+import { sceneAt } from "../scenes.ts";
+import { type CheckedBlock, type Engine, Figures, previewHtml } from "./figures.ts";
 import { fileNameOf, matchFiles, unusedName } from "./image-files.ts";
 import { ImageStore } from "./image-store.ts";
 import { withinBlocks } from "./language.ts";
 import { lang, messages } from "./messages.ts";
 import { type Library, pickFigure } from "./picker.ts";
-import { NotePreview } from "./preview.ts";
+import { NotePreview, type Place } from "./preview.ts";
 import { toReport } from "./report.ts";
 
 export interface Page {
@@ -45,7 +49,8 @@ export class NoteView {
   private readonly folderPicker = filePicker((files) => this.addImages(files, "folder"), { webkitdirectory: "" });
   private readonly folderButton = button(messages.addFolder, () => this.folderPicker.click());
   private readonly saveImagesButton = button(messages.saveImages, () => this.attempt(() => this.saveImages()));
-  private hasNewFigure = false;
+  /** What the preview shows. */
+  private shown?: { note: Note; checked: CheckedBlock[] };
 
   constructor(private readonly page: Page, library: Library) {
     this.language = withinBlocks(page.engine);
@@ -59,6 +64,7 @@ export class NoteView {
       element("label", {}, this.breaks, messages.breaks),
       this.folderButton,
       this.saveImagesButton,
+      button(messages.savePictures, () => this.attempt(() => this.saveWithPictures()), { class: "with-pictures", title: messages.savePicturesHint }),
       button(messages.saveHtml, () => this.attempt(() => this.saveHtml()), { class: "primary", "data-testid": "save-html" }),
     );
     this.tools = element("div", { class: "note-tools" }, toolbar, imagePicker, this.folderPicker, this.storageWarning);
@@ -71,11 +77,11 @@ export class NoteView {
   /** Renders the current draft into the preview, and returns its problems. */
   check(): Report {
     const { editor } = this.page;
-    const { note, used, missing } = this.render("id");
+    const { note, used, missing } = this.render();
     const checked = this.figures.check(note.blocks);
-    const reveal = this.hasNewFigure ? note.blocks.filter(({ line }) => line < editor.cursorLine).length - 1 : undefined;
-    this.preview.show({ lang: note.lang, html: note.toHtml(checked.map(previewHtml)), images: used, reveal });
-    this.hasNewFigure = false;
+    this.shown = { note, checked };
+    this.preview.show({ lang: note.lang, html: note.toHtml(checked.map(previewHtml), true), images: used });
+    this.follow(editor.cursorLine);
     this.breaks.checked = this.data.breaks;
     this.folderButton.hidden = missing.length === 0;
     this.saveImagesButton.hidden = used.size === 0;
@@ -83,12 +89,22 @@ export class NoteView {
     return toReport(editor.text, note, checked);
   }
 
+  /** Shows the part of the note that has this line. Within a figure, or just after it, that is the line's scene. */
+  follow(line: number): void {
+    if (!this.shown) return;
+    const { note: { blocks, partLines }, checked } = this.shown;
+    const place: Place = { part: partLines.filter((start) => start <= line).length - 1 };
+    const index = blocks.findIndex((block) => block.line <= line && line <= block.line + block.text.split("\n").length + 1);
+    if (index >= 0) place.figure = { index, scenes: checked[index].sides?.map((side) => sceneAt(side, line - blocks[index].line)) };
+    this.preview.reveal(place);
+  }
+
   /** Files supply the images that the note lacks. Other images are inserted at the cursor, unless they came with a folder or a note. */
   addImages(files: File[], origin: "files" | "folder" | "note"): Promise<void> {
     return this.attempt(async () => {
       const { drafts, editor, notify } = this.page;
       const draftId = drafts.current.id;
-      const { used, missing } = this.render("id");
+      const { used, missing } = this.render();
       const { matches, ambiguous, others } = matchFiles(missing, files.filter(({ name }) => imageType(name)));
       const inserted = (origin === "files" ? others : []).map((file) => {
         const name = unusedName(file, [...Object.keys(this.data.images), ...missing, ...matches.keys()]);
@@ -128,8 +144,8 @@ export class NoteView {
     editor.check();
   }
 
-  /** The preview gets ids in place of data URLs, so that typing copies no image. */
-  private render(address: "id" | "url") {
+  /** `address` gives an image its address. The preview gets ids in place of data URLs, so that typing copies no image. */
+  private render(address: (image: { id: string; url: string; path: string }) => string = ({ id }) => id) {
     const used = new Map<string, string>();
     const missing = new Set<string>();
     const findImage = (path: string) => {
@@ -140,7 +156,7 @@ export class NoteView {
         throw new Error(messages.missingImage);
       }
       used.set(id, url);
-      return { url: address === "id" ? id : url, bytes: this.images.bytes(id) };
+      return { url: address({ id, url, path }), bytes: this.images.bytes(id) };
     };
     const note = renderNote(this.page.editor.text, { name: this.data.name || "note", defaultLang: lang, breaks: this.data.breaks, findImage });
     return { note, used, missing: [...missing] };
@@ -154,7 +170,6 @@ export class NoteView {
   }
 
   private insertFigure(name: string, controls: string): void {
-    this.hasNewFigure = true;
     this.page.editor.insertBlock(this.figures.blockFor(name, controls));
     this.page.editor.flush();
   }
@@ -164,7 +179,7 @@ export class NoteView {
   }
 
   private async saveImages(): Promise<void> {
-    const { used } = this.render("id");
+    const { used } = this.render();
     for (const [path, id] of Object.entries(this.data.images).filter(([, id]) => used.has(id))) {
       download(this.images.blob(id), fileNameOf(path));
       this.downloaded.add(id);
@@ -173,18 +188,41 @@ export class NoteView {
     }
   }
 
-  private async saveHtml(): Promise<void> {
-    const { note, used } = this.render("url");
-    const name = `${draftName(this.page.drafts.current)}.html`;
+  /** The figures of a note that can be published. */
+  private async publishable(note: Note): Promise<FigureSource[] | undefined> {
     const sources = this.figures.check(note.blocks).flatMap(({ figure }) => figure ?? []);
-    if (sources.length < note.blocks.length || note.problems.some(({ severity }) => severity === "error")) return this.page.notify(messages.fixBeforeSaving);
+    if (sources.length < note.blocks.length || note.problems.some(({ severity }) => severity === "error")) return void this.page.notify(messages.fixBeforeSaving);
+    const figures = [];
+    for (const source of sources) figures.push(await this.figures.inLanguage(source, note.lang));
+    return figures;
+  }
+
+  private save(file: Blob, name: string, usedImages: Iterable<string>, message: string): void {
+    download(file, name);
+    for (const id of usedImages) this.downloaded.add(id);
+    this.page.notify(format(message, { file: nameAndSize(name, file) }));
+  }
+
+  private async saveHtml(): Promise<void> {
+    const { note, used } = this.render(({ url }) => url);
+    const name = `${draftName(this.page.drafts.current)}.html`;
+    const figures = await this.publishable(note);
+    if (!figures) return;
     this.page.notify(messages.saving);
     const runtime = await loadRuntime(new URL(".", import.meta.url).href);
-    const figures = [];
-    for (const source of sources) figures.push(await this.figures.withPoster(source, note.lang));
-    const file = new Blob([singleFile({ lang: note.lang, title: note.title, body: note.toHtml(figures), css: NOTE_CSS, runtime })], { type: "text/html" });
-    download(file, name);
-    for (const id of used.keys()) this.downloaded.add(id);
-    this.page.notify(format(messages.saved, { file: nameAndSize(name, file) }));
+    const body = note.toHtml(figures.map((figure) => this.figures.withPoster(figure)));
+    this.save(new Blob([singleFile({ lang: note.lang, title: note.title, body, css: NOTE_CSS, runtime })], { type: "text/html" }), name, used.keys(), messages.saved);
+  }
+
+  private async saveWithPictures(): Promise<void> {
+    const name = draftName(this.page.drafts.current);
+    const { pack, painter } = await loadArchiveBundle();
+    const exported = new NoteWithPictures(name, this.page.engine.Player, painter);
+    const { note, used } = this.render(({ id, path }) => exported.addImage(path, this.images.content(id)));
+    const figures = await this.publishable(note);
+    if (!figures) return;
+    this.page.notify(messages.drawing);
+    await exported.addNote(note, figures, lang);
+    this.save(pack(exported.files), `${name}.zip`, used.keys(), messages.savedWithPictures);
   }
 }

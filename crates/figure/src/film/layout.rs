@@ -62,7 +62,7 @@ fn enlarged(figure: &Figure, room: PictureSize) -> PictureSize {
     let Some(take) = figure.take() else { return room };
     let heights = (0..take.scenes().len()).map(|scene| match figure.comparison() {
         Some(runs) => runs.height(scene, room),
-        None if figure.model().details().is_empty() => room.height,
+        None if !figure.model().adds_to_picture() => room.height,
         None => take.diagram(&take.snapshot(scene, usize::MAX), room, Lang::En).height(),
     });
     PictureSize { height: heights.fold(room.height, i32::max), ..room }

@@ -17,6 +17,7 @@ pub(super) fn of_take(take: &Take, lang: Lang) -> Vec<(u32, String)> {
             .iter()
             .filter_map(|executed| Some((executed.line, ignored(take, executed, lang)?))),
     );
+    warnings.extend(take.edits.unmatched.iter().map(|line| (*line, author::no_moment(lang))));
     // Whether a consumer has started, and whether the last action was a write, since the last caption.
     let (mut has_new_consumer, mut is_after_write) = (false, false);
     let settings = run.model().effective_settings(run.settings());

@@ -48,10 +48,13 @@ impl Store {
     /// Goes on from where the film of the loading screen is.
     pub(super) fn continue_film(
         &mut self,
-        LoadingScreen { played_ms, wants_next, .. }: LoadingScreen,
+        LoadingScreen { played_ms, paused_at, wants_next, .. }: LoadingScreen,
     ) {
         for from in (0..played_ms).step_by(TICK_MAX_MS as usize) {
             self.tick(played_ms - from);
+        }
+        if let Some(moment) = paused_at {
+            self.go_to_moment(moment);
         }
         if wants_next && let Offer::Step(step) = self.offer() {
             self.apply(Intent::TakeStep(step));

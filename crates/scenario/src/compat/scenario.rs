@@ -140,6 +140,7 @@ impl From<&Scenario> for model::Scenario {
             controls: released.controls().iter().map(|it| Setting::from(*it)).collect(),
             hidden: Vec::new(),
             details: Vec::new(),
+            moment_edits: Vec::new(),
             is_own_cluster: false,
             generation: released.generation,
             brokers: released.brokers.clone(),

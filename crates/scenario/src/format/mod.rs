@@ -28,7 +28,8 @@ use crate::concept::{Concept, Detail};
 use crate::condition::{Claim, Condition, Polarity};
 use crate::generations::Generations;
 use crate::model::{Scenario, Statement};
-use crate::parse::{OWN_CLUSTER, USER_ACTIONS};
+use crate::moment_edit::MomentEdit;
+use crate::parse::{MOMENT, OWN_CLUSTER, USER_ACTIONS};
 use crate::prediction::Subject;
 use crate::run::Expectation;
 use crate::script::{Action, Text};
@@ -43,7 +44,31 @@ impl fmt::Display for Scenario {
     }
 }
 
+/// The statement without the end of its last line.
+impl fmt::Display for MomentEdit {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        let mut head = format!("{MOMENT} {}", duration(self.id.time));
+        if self.id.nth > 1 {
+            write!(head, " nth={}", self.id.nth)?;
+        }
+        let restriction = restriction(&self.statement);
+        let Some(caption) = self.caption() else { return write!(f, "{head} hide{restriction}") };
+        let mut out = String::new();
+        write_text(&mut out, &format!("{head} say"), caption, &restriction, false)?;
+        f.write_str(out.trim_end())
+    }
+}
+
 impl Scenario {
+    /// Writes a statement of the script, without the end of its last line.
+    #[must_use]
+    #[doc(hidden)]
+    pub fn format_statement(&self, statement: &Statement) -> String {
+        let mut out = String::new();
+        let _ = write_statement(&mut out, self, statement, false);
+        out.trim_end().to_owned()
+    }
+
     /// Writes a command as a script has it, without the end of the line.
     #[must_use]
     #[doc(hidden)]
@@ -122,7 +147,10 @@ fn write_scenario(out: &mut String, scenario: &Scenario) -> fmt::Result {
         // A Korean line would be read as the translation of this caption.
         english_first = statement.action.caption().is_some_and(|text| text.ko.is_none());
     }
-    Ok(())
+    if scenario.edits_moments() {
+        out.push('\n');
+    }
+    scenario.moment_edits.iter().try_for_each(|edit| writeln!(out, "{edit}"))
 }
 
 fn write_choices<T: PartialEq>(
@@ -154,20 +182,14 @@ fn write_text(
     };
     for (language, words) in lines {
         if let Some(words) = words {
-            write!(out, "{head} {language}\"")?;
-            for c in words.chars() {
-                match c {
-                    '"' => out.push_str("\\\""),
-                    '\\' => out.push_str("\\\\"),
-                    '\n' => out.push_str("\\n"),
-                    _ => out.push(c),
-                }
-            }
-            out.push('"');
-            writeln!(out, "{restriction}")?;
+            writeln!(out, "{head} {language}{}{restriction}", quoted(words))?;
         }
     }
     Ok(())
+}
+
+pub(crate) fn quoted(words: &str) -> String {
+    format!("\"{}\"", words.replace('\\', "\\\\").replace('"', "\\\"").replace('\n', "\\n"))
 }
 
 /// What stands behind an action, with a space in front.

@@ -96,6 +96,7 @@ impl Scenario {
             controls: Vec::new(),
             hidden: Vec::new(),
             details: Vec::new(),
+            moment_edits: Vec::new(),
             is_own_cluster: false,
             generation: cluster.generation,
             controllers: cluster.controllers(),

@@ -63,6 +63,7 @@ impl Scenario {
 
     /// Takes the script of a scenario with another cluster. Returns how many of its commands don't apply to this one.
     pub(super) fn fit_script(&mut self, source: &Scenario, producer: ProducerSetup) -> usize {
+        self.moment_edits.clear();
         let idempotence = producer.idempotence.map(Command::SetIdempotence);
         self.script =
             idempotence.map(|it| Statement::of(Action::Command(it))).into_iter().collect();

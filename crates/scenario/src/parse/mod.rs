@@ -19,6 +19,7 @@ mod guess;
 mod hosts;
 mod lexer;
 mod mirror;
+mod moment;
 mod names;
 mod notes;
 mod predict;
@@ -47,6 +48,7 @@ use highwater_engine::group::GroupConfig;
 pub use crate::compat::{parse, parse_with_notes};
 use crate::error::{Alternative, Problem, ScenarioError};
 use crate::model::{Scenario, Statement};
+use crate::moment_edit::MomentEdit;
 use crate::notes::ScenarioNotes;
 use crate::script::Action;
 use crate::settings::{Scope, Setting};
@@ -61,6 +63,8 @@ use setup::{Draft, SETUP_HEADS, SetupHead};
 pub(crate) const OWN_CLUSTER: &str = "own-cluster";
 /// The statement that separates a script from what its user did afterwards.
 pub(crate) const USER_ACTIONS: &str = "user-actions";
+/// The statement that changes one scene of a figure.
+pub(crate) const MOMENT: &str = "moment";
 
 /// The most records of one batch.
 pub(crate) use conditions::MOST_PARTS;
@@ -90,6 +94,17 @@ impl Scenario {
         })?;
         former_markers::convert(text, &mut scenario);
         Ok((scenario, notes))
+    }
+}
+
+impl MomentEdit {
+    /// Reads a line that is a `moment` statement.
+    #[must_use]
+    pub fn parse(line: &str) -> Option<MomentEdit> {
+        let tokens = lexer::split(line, 1).ok()?;
+        let (mut cursor, mut edits) = (Cursor::new(1, &tokens), Vec::new());
+        cursor.choice(&[(MOMENT, ())]).and_then(|()| moment::read(cursor, &mut edits)).ok()?;
+        edits.pop()
     }
 }
 
@@ -174,13 +189,14 @@ struct ScenarioReader<'e> {
 impl ScenarioReader<'_> {
     fn read(mut self, lines: &[(u32, Tokens<'_>)], notes: &mut NotesDraft) -> Option<Scenario> {
         let mut draft = Draft::new();
-        let (mut script, mut user_actions) = (Vec::new(), None);
+        let (mut script, mut moment_edits, mut user_actions) = (Vec::new(), Vec::new(), None);
         for (number, tokens) in lines {
             let mut cursor = Cursor::new(*number, tokens);
             let head = self.head(&mut cursor, &script);
             let result = match head {
                 Ok(StatementHead::Setup(head)) => self.setup(&mut draft, head, cursor, tokens),
                 Ok(StatementHead::Note(head)) => notes.read(head, cursor),
+                Ok(StatementHead::Moment) => moment::read(cursor, &mut moment_edits),
                 Ok(StatementHead::Timing) => draft.timing(cursor),
                 Ok(StatementHead::UserActions) => {
                     user_actions = user_actions.or(Some(*number));
@@ -211,6 +227,7 @@ impl ScenarioReader<'_> {
             controls: draft.controls.map(|given| given.value).unwrap_or_default(),
             hidden: draft.hidden,
             details: draft.details,
+            moment_edits,
             is_own_cluster: draft.is_own_cluster,
             controllers: self.names.controllers,
             deployment: self.names.deployment,
@@ -247,10 +264,13 @@ impl ScenarioReader<'_> {
             if cursor.takes_word(USER_ACTIONS) {
                 return Ok(StatementHead::UserActions);
             }
+            if cursor.takes_word(MOMENT) {
+                return Ok(StatementHead::Moment);
+            }
             let mut accepted = words(SETUP_HEADS);
             accepted.extend(words(SCRIPT_HEADS));
             accepted.extend(words(NOTE_HEADS));
-            accepted.push(Alternative::Word(USER_ACTIONS));
+            accepted.extend([USER_ACTIONS, MOMENT].map(Alternative::Word));
             let mut mistake = cursor.fail(Problem::UnknownStatement).accepting(accepted);
             mistake.suggestion = guess::statement(cursor.clone()).or(mistake.suggestion.take());
             self.names.let_through(mistake.suggestion.as_deref());
@@ -389,6 +409,7 @@ impl ScenarioReader<'_> {
 enum StatementHead {
     Setup(SetupHead),
     Note(NoteHead),
+    Moment,
     /// `set` with the name of a time.
     Timing,
     UserActions,

@@ -2,8 +2,9 @@
 
 use highwater_editor::{BlockOptions, Document};
 use highwater_phrase::Lang;
+use highwater_scenario::block::Reference;
 use highwater_scenario::encoding;
-use serde_wasm_bindgen::to_value;
+use serde_wasm_bindgen::{from_value, to_value};
 use wasm_bindgen::prelude::{JsValue, wasm_bindgen};
 
 /// The ranges to highlight.
@@ -42,6 +43,24 @@ pub fn apply_settings(
     controls: Option<String>,
 ) -> Result<JsValue, JsValue> {
     Ok(to_value(&highwater_editor::draft(text, settings, before.as_deref(), controls.as_deref()))?)
+}
+
+/// The text of a run as a figure, unless it has errors.
+#[wasm_bindgen(js_name = asFigure)]
+#[must_use]
+pub fn as_figure(text: &str) -> Option<String> {
+    highwater_editor::as_figure(text)
+}
+
+/// The text after a `FigureEdit`, if that is possible. A text that names a library figure becomes `library_text`.
+#[wasm_bindgen(js_name = editFigure)]
+pub fn edit_figure(
+    text: &str,
+    library_text: Option<String>,
+    edit: JsValue,
+) -> Result<Option<String>, JsValue> {
+    let named = Reference::read(text).zip(library_text).map(|(name, text)| name.resolve(&text));
+    Ok(highwater_editor::edit_figure(named.as_deref().unwrap_or(text), &from_value(edit)?))
 }
 
 /// A `Result` of a file's text or the line of its first invalid byte.

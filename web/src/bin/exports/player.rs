@@ -338,6 +338,13 @@ impl Player {
         .write_whole()
     }
 
+    /// A text with these controls in place of its own.
+    #[wasm_bindgen(js_name = withControls)]
+    #[must_use]
+    pub fn with_controls(&self, text: &str, names: &str) -> String {
+        highwater_scenario::block::with_controls(text, names)
+    }
+
     fn film(&self, theme: &str, is_narrow: bool) -> Result<FilmWriter<'_>, JsError> {
         let theme = match theme {
             "auto" => Palette::Auto,

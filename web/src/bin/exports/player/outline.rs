@@ -30,6 +30,7 @@ pub(super) struct Outline<'a> {
 
 /// A slider or a row of buttons, with its name and value as in a link.
 #[derive(Serialize)]
+#[serde(rename_all = "camelCase")]
 struct ControlValue {
     name: &'static str,
     /// The values that are played. A script can have several.
@@ -39,6 +40,8 @@ struct ControlValue {
     positions: Vec<String>,
     /// The text of a button for each value. A number has none, and gets a slider.
     buttons: Option<Vec<String>>,
+    /// Whether it changes the setting of the switch, which is then left out.
+    replaces_switch: bool,
 }
 
 #[derive(Serialize)]
@@ -149,6 +152,7 @@ impl ControlValue {
             values: write(figure.played_values(setting)),
             positions,
             buttons,
+            replaces_switch: figure.contrast_is_among(&[setting]),
         }
     }
 }
