@@ -26,13 +26,13 @@ function outline(file: string) {
   };
 }
 
-export function writeLearn(): void {
+export function writeLearn(buildId: string): void {
   buildSync({ entryPoints: ["story/story.js"], bundle: true, minify: isRelease, outdir: staging, target: "es2020" });
   for (const [path, lang] of PAGES) {
     const parts = PARTS.map((name) => outline(`${lang}/${name}.html`));
     const translation = rootOf(path) + address("learn", otherLanguage(lang));
     const questions = outline(`${lang}/questions.html`);
     const labels = JSON.parse(readFileSync(`../crates/phrase/words/learn/${lang}.json`, "utf8")) as object;
-    writePage(path, "learn", lang, { ...data[lang], parts, questions, labels, title: parts[0].heading, about: parts[0].lead, translation });
+    writePage(path, "learn", lang, { ...data[lang], buildId, parts, questions, labels, title: parts[0].heading, about: parts[0].lead, translation });
   }
 }

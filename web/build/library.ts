@@ -4,11 +4,11 @@ import { catalogs, LANGUAGES, otherLanguage } from "./catalogs.ts";
 import { data } from "./data.ts";
 import { address, rootOf, writePage } from "./page.ts";
 
-export function writeLibrary(): void {
+export function writeLibrary(buildId: string): void {
   for (const lang of LANGUAGES) {
     const [texts, other] = [catalogs[lang], otherLanguage(lang)];
     const page = (path: string, template: string, translation: string, values: object) => {
-      writePage(path, template, lang, { ...data[lang], ...values, translation: rootOf(path) + translation });
+      writePage(path, template, lang, { ...data[lang], ...values, buildId, translation: rootOf(path) + translation });
     };
     const library = lang === "ko" ? "library.html" : "en/library.html";
     page(library, "library", address("library", other), { title: texts.PlayNavLibrary, about: texts.SiteLibraryAbout });

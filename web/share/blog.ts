@@ -29,10 +29,11 @@ function scriptButton(base: string, lang: Lang): HTMLElement {
 }
 
 /** A code block has no attributes, so it would play other settings than those that are shared. */
-function block({ subject, controls }: Choices): HTMLElement {
+function block({ subject, controls, atMoment }: Choices): HTMLElement {
   const messages = MESSAGES[subject.lang];
   if (subject.kind === "figure" && subject.settings === "" && subject.before === undefined) {
-    return copyField(subject.player.withControls(subject.text, controls).trim(), messages);
+    const field = copyField(subject.player.withControls(subject.text, controls).trim(), messages);
+    return element("div", {}, field, atMoment ? element("p", { class: "warning" }, messages.blockFromStart) : "");
   }
   return element("p", { class: "warning" }, ...subject.editorUrl ? [messages.blockNeedsFigure, " ", makeFigureLink(subject)] : [messages.noText]);
 }

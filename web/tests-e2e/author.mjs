@@ -36,8 +36,8 @@ export async function copy(page, destination, alternative) {
   await page.bringToFront();
   await page.getByRole("radio", { name: destination }).check();
   await allowLocalLinks(page);
-  const step = alternative ? page.locator("dialog details", { has: page.getByText(alternative, { exact: true }) }) : page.locator("dialog section");
-  if (alternative) await step.locator("summary").click();
+  const step = alternative ? page.locator("dialog details", { has: page.getByText(alternative, { exact: true }) }) : page.locator("dialog .steps > section");
+  if (alternative && !(await step.evaluate(({ open }) => open))) await step.locator("summary").click();
   await step.locator(".actions button").click();
   await step.getByRole("status").getByText("✓").waitFor();
   return page.evaluate(() => navigator.clipboard.readText());

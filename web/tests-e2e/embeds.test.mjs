@@ -18,17 +18,17 @@ const BLOCK = `<pre><code class="language-hw">${TEXT}</code></pre>`;
 const shows = (root, selector, hasText) => root.locator(selector, { hasText }).first().waitFor();
 const script = (page) => `<script src="${new URL("figure.js", page.url())}"></script>`;
 
-async function shared(t, destination) {
+async function shared(t, destination, alternative) {
   const { page } = await open(t);
   await write(page, TEXT);
   await page.getByTestId("share").click();
-  return { page, snippet: await copy(page, destination) };
+  return { page, snippet: await copy(page, destination, alternative) };
 }
 
 test("a figure whose module is blocked keeps its text or poster, and one retry starts all", async (t) => {
   const { page } = await open(t, { path: "before.html" });
   await page.context().route(/player_bg|figure\/engine/, (route) => route.abort());
-  const poster = `<highwater-figure lang="ko" scenario="two-crashes"><img src="${new URL("ko/two-crashes-1.svg", page.url())}" alt="포스터"></highwater-figure>`;
+  const poster = `<highwater-figure lang="ko" scenario="two-crashes" settings="rf=4"><img src="${new URL("ko/two-crashes-1.svg", page.url())}" alt="포스터"></highwater-figure>`;
   const post = await publish(t, page, `${script(page)}<div lang="en">${BLOCK}</div>${poster}`);
   await shows(post, ".unavailable", "could not be loaded");
   await shows(post, ".unavailable", "불러오지 못했습니다");
@@ -73,7 +73,7 @@ test("a cached script that meets a newer deployment says so, and its button repl
 });
 
 test("a frame shows its controls in any column, also without its styles and at the released height", async (t) => {
-  const { page, snippet } = await shared(t, "Tistory");
+  const { page, snippet } = await shared(t, "Tistory", "iframe");
   const released = snippet.replace(/ style="[^"]*"/g, "").replace('height="560"', 'height="430"');
   const strict = { "content-security-policy": `default-src 'self'; frame-src ${new URL(page.url()).origin}` };
   for (const [html, window, height, headers] of [
@@ -120,7 +120,7 @@ test("figure.html is in the reader's language unless its address names one", asy
 });
 
 test("a sandbox without popups offers the address, and one without scripts says what is missing", async (t) => {
-  const { page, snippet } = await shared(t, "Tistory");
+  const { page, snippet } = await shared(t, "Tistory", "iframe");
   const sandboxed = async (allowed) => (await publish(t, page, snippet.replace("<iframe", `<iframe sandbox="${allowed}"`))).frameLocator("iframe");
   const frame = await sandboxed("allow-scripts");
   await frame.locator(".more").click();

@@ -77,3 +77,24 @@ test("the film is not fetched for another run or with reduced motion, and the pa
     await close();
   }
 });
+
+test("the film can be paused and stepped through its moments, and the live page holds at the same one", async (t) => {
+  const { page, release } = await openDelayed(t, { width: 390, height: 664, held: true });
+  const shown = async () => [await page.locator("[aria-current=step]").getAttribute("aria-label"), await page.locator(".what").innerText()];
+  await page.getByRole("button", { name: "Pause" }).click();
+  const paused = await shown();
+  await page.clock.runFor(10_000);
+  assert.deepEqual(await shown(), paused);
+  await page.getByRole("button", { name: "6 Result" }).click();
+  assert.match((await shown())[1], /nothing is lost/);
+  for (const name of ["Step back", "Step back", "Step back", "Step forward"]) await page.getByRole("button", { name, exact: true }).click();
+  const [moment, caption] = await shown();
+  assert.equal(moment, "4 Crash");
+  assert.ok((await records(page.locator(".playing"))).includes("crashed") && caption.includes("crashes"));
+  release();
+  await runUntil(page, 1, async () => (await page.getByTestId("diagram").count()) === 1);
+  await page.clock.runFor(10_000);
+  assert.equal(await page.locator("[aria-current=step]").getAttribute("aria-label"), moment);
+  assert.ok((await page.getByTestId("now").innerText()).includes(caption));
+  await page.locator("[data-testid=step]:focus").waitFor();
+});

@@ -14,11 +14,17 @@ import { serve } from "./serve.mjs";
 const { open } = useBrowser();
 const state = (page) => page.locator("highwater-figure").evaluate((figure) => figure.state);
 
-/** Opens a page whose module arrives only after `release()`. */
-async function openDelayed(t, path) {
+/** The menu needs the module, which stored scenes don't. */
+async function openMenu(page) {
+  await page.locator(".more").click();
+  await page.locator(".panel").waitFor();
+}
+
+/** Opens a page whose module, or another file, arrives only after `release()`. */
+async function openDelayed(t, path, file = "**/*.wasm*") {
   let release;
   const released = new Promise((resolve) => (release = resolve));
-  const prepare = (page) => page.context().route("**/*.wasm*", (route) => released.then(() => route.continue()));
+  const prepare = (page) => page.context().route(file, (route) => released.then(() => route.continue()));
   const { page } = await open(t, { path, prepare, started: false });
   return { page, release };
 }
@@ -28,23 +34,17 @@ for (const [name, press] of Object.entries({
   key: (page) => page.keyboard.press("ArrowRight"),
   call: (page) => page.locator("highwater-figure").evaluate((figure) => figure.go(2)),
 })) {
-  test(`a figure keeps a ${name} made before its module arrives`, async (t) => {
-    const { page, release } = await openDelayed(t, "en/two-crashes.html");
-    await press(page);
-    assert.equal(await state(page), null);
-    release();
-    await page.locator(".go").waitFor();
-    assert.equal((await state(page)).scene, 2);
+  test(`a figure keeps a ${name} made before its scenes or its module arrive`, async (t) => {
+    for (const [path, file] of [["en/two-crashes.html", "**/scenes/**"], ["en/two-crashes.html#settings=rf=4"]]) {
+      const { page, release } = await openDelayed(t, path, file);
+      await press(page);
+      assert.equal(await state(page), null);
+      release();
+      await page.locator(".go").waitFor();
+      assert.equal((await state(page)).scene, 2);
+    }
   });
 }
-
-test("a library figure shows its first scene until the module arrives, but not in place of another scene", async (t) => {
-  const { page } = await openDelayed(t, "figure.html#scenario=clean-failover&lang=en");
-  await page.locator(".source img[src$='en/clean-failover-1.svg']").waitFor();
-  const { page: other } = await openDelayed(t, "figure.html#scene=3");
-  await other.locator(".early").click();
-  assert.equal(await other.locator(".source img").count(), 0);
-});
 
 test("the workbench keeps presses made before its module arrives", async (t) => {
   const { page: loaded } = await open(t);
@@ -79,6 +79,7 @@ test("a figure loads from another origin without CORS, even if its script is inc
   await page.setContent(`<highwater-figure></highwater-figure>${`<script src="${other.url}figure.js"></script>`.repeat(2)}`);
   await page.locator(".go").click();
   assert.equal((await state(page)).scene, 2);
+  await openMenu(page);
   assert.deepEqual(problems.filter((problem) => !problem.startsWith(`another host: ${other.url}`)), []);
 });
 
@@ -87,6 +88,7 @@ test("a scenario's page runs from a disk", async (t) => {
   const { page, problems } = await open(t, { path, started: false, expectProblems: true });
   await page.locator(".go").click();
   assert.match((await state(page)).text, /[가-힣]/);
+  await openMenu(page);
   assert.deepEqual(problems.filter((problem) => !problem.startsWith("another host: file:")), []);
 });
 
@@ -99,6 +101,7 @@ for (const [name, path, blocked] of [
     const { page } = await open(t, { path, prepare, started: false, expectProblems: true });
     await page.locator(".go").click();
     assert.equal((await state(page)).scene, 2);
+    await openMenu(page);
   });
 }
 
@@ -120,8 +123,8 @@ test("a worker answers an invalid request with an error that names the cause", a
 });
 
 test("the precompressed files equal their originals", () => {
-  // No page loads api/: it is the module of the npm package.
-  const names = readdirSync(DIST, { recursive: true }).filter((name) => /\.(wasm|js|css|html|svg)$/.test(name) && !name.startsWith("api/"));
+  // No page loads api/ or a blog's script from the site. Stored scenes are gzip already.
+  const names = readdirSync(DIST, { recursive: true }).filter((name) => /\.(wasm|js|css|html|svg)$/.test(name) && !/^(api\/|highwater-(ko|en)\.js|figure\/scenes\/)/.test(name));
   assert.ok(names.length > 400);
   const read = (name) => readFileSync(join(DIST, name));
   for (const name of names) {

@@ -156,3 +156,33 @@ test("images with one name are told apart only by their folders", () => {
   assert.equal(matchFiles([paths[0]], [files[1]]).matches.size, 0);
   assert.deepEqual(matchFiles(paths, [{ name: "1.png" }]), { matches: new Map(), ambiguous: ["1.png"], others: [] });
 });
+
+const { restoreBlocks } = await tsImport("../note/stored-block.ts", import.meta.url);
+
+function toMarkdown(text) {
+  const note = renderNote(text, { name: "file", breaks: false, findImage: (path) => ({ url: `images/${path.replace(/.*\/| /g, "")}`, bytes: 1 }) });
+  return note.toMarkdown(note.blocks.map((_, index) => `![figure](${index}.gif)`));
+}
+
+test("Markdown with pictures has no private text, and names its own copies of the images", () => {
+  for (const [text, expected] of [
+    ["---\ntitle: a*\nsecret: b\n---\nc <!-- d --> e %%f%%\n\n<!--\n```hw\nscenario g\n```\n-->\n\n[//]: # (h)\n", "# a\\*\n\nc  e"],
+    ["```js <!-- a -->\n<!-- b --> ![](c.png)\n```", "```js\n<!-- b --> ![](c.png)\n```"],
+    ['![a](<../b c.png> "d") ![](e%20f.png?1) `![](e%20f.png)`', '![a](images/bc.png "d") ![](images/ef.png) `![](e%20f.png)`'],
+    ["![[a b.png|300]] <img width=9 src='/c.png'> ![d][e]\n\n[e]: f(1).png", '![](images/ab.png) <img width=9 src="images/c.png"> ![d][e]\n\n[e]: images/f(1).png'],
+    ["![](https://example.org/a.png) [b](c.png)", "![](https://example.org/a.png) [b](c.png)"],
+  ]) {
+    assert.equal(toMarkdown(text), `${expected}\n`);
+  }
+});
+
+test("a stored figure is invisible, and becomes its block again", () => {
+  const block = ["````hw scene=2", "scenario a", "", 'say "--> --!> &gt; &nbsp; ``` %%b%% <!-- ![](c.png)"', "&nbsp;", "````"];
+  for (const [first, others] of [["", ""], ["> ", "> "], ["- ", "  "], ["> 1. ", ">    "]]) {
+    const text = `Before.\n\n${block.map((line, index) => ((index === 0 ? first : others) + line).trimEnd()).join("\n")}\n\nAfter.\n`;
+    const exported = toMarkdown(text);
+    assert.equal(render(exported).html.replace(/<[^<>]*>/g, ""), "Before.After.", exported);
+    assert.equal(restoreBlocks(exported), text);
+    assert.equal(restoreBlocks(exported, true).split("\n").length, exported.split("\n").length);
+  }
+});

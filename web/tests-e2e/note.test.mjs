@@ -47,7 +47,7 @@ test("a pasted Korean note gets a figure, whose slider works in the saved file; 
   await paste(page, "# 복제 노트\n\n<!-- 비공개 메모 -->\n\n![](그림/구성.svg)\n\n| 설정 | 이유 |\n|--:|---|\n| `unclean.leader.election.enable` | 뒤처진 레플리카가 리더가 되면 레코드가 유실된다 |");
   await shows(page, ".problems li", /^5행이미지 그림\/구성.svg/);
   await page.getByTestId("save-html").click();
-  await shows(page, ".banner", "오류를 고친 뒤");
+  await shows(page, ".banner", "오류를 먼저 고쳐야");
   await openFiles(page, { ["구성.svg".normalize("NFD")]: IMAGE });
   await showsImage(page);
   assert.equal(await preview(page).locator("td").first().evaluate((cell) => getComputedStyle(cell).textAlign), "right");
@@ -101,9 +101,13 @@ test("a block's error is fixed in place, and typing keeps the preview's position
   await page.getByRole("button", { name: "Change to stop 0 crash" }).click();
   await preview(page).locator(".go").waitFor();
   const figure = await preview(page).locator("highwater-figure").elementHandle();
-  await figure.evaluate(() => scrollTo(0, 700));
   await page.keyboard.press("ControlOrMeta+End");
-  await page.keyboard.insertText("more");
+  await page.keyboard.insertText("some");
+  await shows(preview(page), "p", "some");
+  // The preview has followed the cursor there.
+  await (await figure.ownerFrame()).waitForFunction(() => scrollY > 700);
+  await figure.evaluate(() => scrollTo(0, 700));
+  await page.keyboard.insertText(" more");
   await shows(preview(page), "p", "more");
   assert.deepEqual(await figure.evaluate(({ isConnected }) => [isConnected, scrollY]), [true, 700]);
 });
@@ -134,4 +138,51 @@ test("an image that can't be stored is reported, and can still be saved", async 
   assert.equal(await mayLeave(), false);
   assert.deepEqual(await download(page, "Save images"), { name: "a-b.svg", content: Buffer.from(IMAGE) });
   assert.equal(await mayLeave(), true);
+});
+
+test("the picker finds figures by the terms of study notes, and shows their pictures", async (t) => {
+  const { page } = await open(t, { lang: "ko" });
+  await paste(page, "# 노트\n\n- 하나");
+  await page.getByTestId("insert-figure").click();
+  const names = page.locator(".picker code");
+  for (const [query, expected] of [
+    ["하이워터마크", /hw|committed/], ["하이 워터마크", /hw|committed/], ["리더에포크", /epoch/], ["스플릿 브레인", /isolated|zombie|two-leaders|cut/],
+    ["OffsetsForLeaderEpoch", /ask-current-leader/], ["NotEnoughReplicasException", /acks-min-isr|two-errors/],
+  ]) {
+    await page.getByRole("searchbox").fill("쀍쀍");
+    await page.locator(".picker [role=status]").waitFor();
+    await page.getByRole("searchbox").fill(query);
+    await names.first().waitFor();
+    assert.match((await names.allTextContents()).slice(0, 3).join(), expected, query);
+  }
+  await page.locator(".picker img").first().evaluate((image) => image.decode());
+});
+
+test("pasted prose is offered as a note and leaves the scenario alone, while statements are pasted", async (t) => {
+  const { page } = await open(t);
+  const [scenario, prose] = [await written(page), "카프카의 복제\n\n파티션마다 리더가 하나 있다.\ntopic 설정은 따로 정한다.\n\nThe followers fetch from it.\nISR은 따라온 레플리카다.\n"];
+  await paste(page, prose);
+  assert.equal(await written(page), scenario);
+  await page.getByRole("button", { name: "Paste it here" }).click();
+  assert.equal(await written(page), prose + scenario);
+  await paste(page, "stop 0 crsh\nwait 1s\nstrat 0\n");
+  assert.match(await written(page), /strat 0/);
+  await paste(page, prose);
+  await page.getByRole("button", { name: "Open it as a note" }).click();
+  await shows(preview(page), "p", "파티션마다");
+});
+
+test("the preview follows the cursor to a pasted block, to its scene and back to a paragraph", async (t) => {
+  const { page } = await open(t);
+  await paste(page, `# A note\n\n${Array.from({ length: 60 }, (_, index) => `- Item ${index}\n\nParagraph ${index}.\n\n`).join("")}`);
+  await shows(preview(page), "h1", "A note");
+  const isInView = (part) => part.evaluate((element) => new Promise((resolve) => new IntersectionObserver((entries) => entries.at(-1).isIntersecting && resolve()).observe(element)));
+  await page.getByTestId("editor").press("ControlOrMeta+End");
+  await paste(page, `\`\`\`hw\n${SETUP}say "First."\nproduce m\nuntil acked m\nsay "Second."\n\`\`\``);
+  await shows(preview(page), ".say", "Second.");
+  await isInView(preview(page).locator("highwater-figure"));
+  for (let line = 0; line < 4; line += 1) await page.keyboard.press("ArrowUp");
+  await shows(preview(page), ".say", "First.");
+  for (let line = 0; line < 5 + 4 * 30; line += 1) await page.keyboard.press("ArrowUp");
+  await isInView(preview(page).getByText("Paragraph 30."));
 });

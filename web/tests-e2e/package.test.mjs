@@ -4,6 +4,7 @@ import "./package/api.mjs";
 import "./package/command.mjs";
 import "./package/html.mjs";
 import "./package/plugins.mjs";
+import "./package/publishing.mjs";
 import "./package/bundled.mjs";
 import "./package/archives.mjs";
 import "./package/compat.mjs";

@@ -29,7 +29,7 @@ test("from a blank editor to an embed that plays in another page, also on a phon
   await page.keyboard.type(`${SETUP}say "Before."\nproduce m\nuntil acked m\nsay "Acknowledged."\n`);
   await page.getByTestId("share").click();
   assert.equal(await page.getByLabel("Start at scene 2").isChecked(), false);
-  const post = await publish(t, page, await copy(page, "Tistory"));
+  const post = await publish(t, page, await copy(page, "Tistory", "iframe"));
   const frame = post.frameLocator("iframe");
   await shows(frame, ".say", "Before.");
   await frame.locator(".go").click();
@@ -45,7 +45,7 @@ test("an author's text stays text in every snippet", async (t) => {
   await page.getByTestId("share").click();
   const title = (root) => root.locator("h3").textContent();
   for (const [destination, alternative, read] of [
-    ["Tistory", undefined, (post) => title(post.frameLocator("iframe"))],
+    ["Tistory", "iframe", (post) => title(post.frameLocator("iframe"))],
     ["velog", undefined, (post) => post.locator("a").textContent()],
     ["GitHub", undefined, (post) => post.locator("a img").getAttribute("alt")],
     ["own site", undefined, title],
@@ -55,7 +55,7 @@ test("an author's text stays text in every snippet", async (t) => {
     const post = await publish(t, page, markdown.render(snippet));
     assert.equal(await read(post), text, snippet);
     assert.equal(await post.locator("#x").count(), 0, snippet);
-    if (alternative) await shows(page, ".warning", "Jekyll");
+    if (alternative === "Markdown block") await shows(page, ".warning", "Jekyll");
     else assert.doesNotMatch(snippet, /\{\{/);
     await post.close();
   }

@@ -33,6 +33,8 @@ export class Host {
   link?: Link;
   /** Every response so far, with its size on the wire. */
   readonly log: { path: string; bytes: number }[] = [];
+  /** What has passed the limited link so far. */
+  sentBytes = 0;
   private readonly bodies = new Map<string, Buffer>();
   private readonly server = createServer((request, response) => {
     void this.respond(new URL(request.url ?? "/", this.url).pathname.slice(1), response);
@@ -45,14 +47,18 @@ export class Host {
     const host = new Host(dist);
     if (!host.body("workbench.html")) throw new Error(`${dist} is not a built site: run \`cargo xtask build\``);
     await once(host.server.listen(0, "127.0.0.1"), "listening");
-    host.bodies.set(EMBEDDING_PAGE, gzipSync(`<!doctype html><html lang="ko"><link rel="icon" href="data:,">
+    host.addPage(EMBEDDING_PAGE, `<!doctype html><html lang="ko"><link rel="icon" href="data:,">
       <highwater-figure scenario="two-crashes"></highwater-figure>
-      <script src="${host.url.replace("127.0.0.1", "localhost")}figure.js" defer></script>`));
+      <script src="${host.url.replace("127.0.0.1", "localhost")}figure.js" defer></script>`);
     return host;
   }
 
   get url(): string {
     return `http://127.0.0.1:${(this.server.address() as AddressInfo).port}/`;
+  }
+
+  addPage(path: string, html: string): void {
+    this.bodies.set(path, gzipSync(html));
   }
 
   close(): void {
@@ -87,6 +93,7 @@ export class Host {
       this.linkFreeAt += slice.length / bytesPerMs;
       await sleep(Math.max(0, this.linkFreeAt - performance.now()));
       response.write(slice);
+      this.sentBytes += slice.length;
       sent += slice.length;
     }
     response.end();

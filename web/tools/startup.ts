@@ -4,10 +4,12 @@
 //
 // PATTERN is a regular expression for the rows to measure. With `-` as OLD_DIST, only the new site is measured.
 
-import { resolve } from "node:path";
+import { existsSync } from "node:fs";
+import { join, resolve } from "node:path";
 
 import { launch } from "./browser.ts";
 import { EMBEDDING_PAGE, Host, type Link } from "./host.ts";
+import { pluginPage } from "./plugin-page.ts";
 
 /** Selectors, matched in the document and in its first figure. */
 interface Target {
@@ -16,7 +18,7 @@ interface Target {
   note?: string;
   /** The first picture: a poster, or else the live one. In motion, it is the first record in transit. */
   picture: string;
-  /** Pressed as soon as it exists. */
+  /** Pressed as soon as it exists. A slider is moved one step. */
   button: string;
   /** Exists once the press has taken effect. */
   effect: string;
@@ -27,14 +29,21 @@ interface Target {
 interface Timing {
   picture: number;
   press: number;
+  /** What the host has sent when the press takes effect. */
+  kilobytes: number;
 }
 
 const FIGURE = { picture: "highwater-figure img, .source img, .picture svg", button: "figure footer .go", effect: ".dots .was, .say .choices" };
+const SLIDER = { ...FIGURE, note: ", a slider", button: "[name=min]", effect: "[data-run]" };
+const PLUGIN_PAGE = "plugin.html";
 const PLAYGROUND = { path: "workbench.html", picture: ".poster svg, [data-testid=diagram]", button: "[data-testid=step]" };
 const TARGETS: Target[] = [
   { path: "en/index.html", ...FIGURE },
   { path: "ko/two-crashes.html", ...FIGURE },
   { path: EMBEDDING_PAGE, ...FIGURE },
+  { path: PLUGIN_PAGE, ...FIGURE },
+  { path: "ko/two-brokers-down.html", ...SLIDER },
+  { path: PLUGIN_PAGE, ...SLIDER },
   { ...PLAYGROUND, effect: "[data-testid=scrubber]" },
   { ...PLAYGROUND, note: ", in motion", hasMotion: true, picture: ".d-packet", button: "[data-testid=acks-all]", effect: "[data-testid=scrubber]" },
   { ...PLAYGROUND, note: ", with its table", effect: "[data-testid=tradeoff], [data-testid=summary] span:not(:empty)" },
@@ -61,7 +70,12 @@ async function observe(target: Target): Promise<void> {
     if (isPressed && (effect instanceof HTMLInputElement ? effect.value !== "0" : effect)) press ||= performance.now();
     if (picture && press) break;
     if (button && isParsed && !isPressed) {
-      button.click();
+      if (button instanceof HTMLInputElement) {
+        button.stepUp();
+        button.dispatchEvent(new Event("input"));
+      } else {
+        button.click();
+      }
       isPressed = true;
     }
   }
@@ -70,26 +84,31 @@ async function observe(target: Target): Promise<void> {
 
 async function measure(host: Host, target: Target, link?: Link): Promise<Timing> {
   host.link = link;
+  host.sentBytes = 0;
   const page = await browser.newPage({ locale: "ko-KR", reducedMotion: target.hasMotion ? "no-preference" : "reduce" });
   const devtools = await page.context().newCDPSession(page);
   await devtools.send("Emulation.setCPUThrottlingRate", { rate: 4 });
   await page.addInitScript(observe, target);
-  const [message] = await Promise.all([
-    page.waitForEvent("console", (logged) => logged.type() === "info"),
+  const [timing] = await Promise.all([
+    page.waitForEvent("console", (logged) => logged.type() === "info").then((message) => ({ ...JSON.parse(message.text()) as Timing, kilobytes: host.sentBytes / 1000 })),
     page.goto(host.url + target.path),
   ]);
   await page.close();
-  return JSON.parse(message.text()) as Timing;
+  return timing;
 }
 
 const median = (values: number[]) => Math.round(values.sort((a, b) => a - b)[Math.floor(values.length / 2)]);
 
 const [oldDist, newDist, runs = "5", pattern = ""] = process.argv.slice(2);
 if (!newDist || !/^[1-9]\d*$/.test(runs)) throw new Error("usage: startup.ts OLD_DIST NEW_DIST [RUNS [PATTERN]]");
-const hosts = await Promise.all([oldDist, newDist].filter((dist) => dist !== "-").map((dist) => Host.start(resolve(process.env.INIT_CWD ?? ".", dist))));
+const dists = [oldDist, newDist].filter((dist) => dist !== "-").map((dist) => resolve(process.env.INIT_CWD ?? ".", dist));
+const hosts = await Promise.all(dists.map((dist) => Host.start(dist)));
+const post = await pluginPage(dists[dists.length - 1]);
+// The plugins of a site without stored scenes wrote the same element without them.
+hosts.forEach((host, index) => host.addPage(PLUGIN_PAGE, existsSync(join(dists[index], "figure/scenes")) ? post : post.replace(/ data-scenes-\w+="[^"]*"/g, "")));
 const browser = await launch();
 
-console.log("| page | Mbit/s | first picture | first working press |\n|---|--:|--:|--:|");
+console.log("| page | Mbit/s | first picture | first working press | downloaded by then |\n|---|--:|--:|--:|--:|");
 for (const target of TARGETS) {
   const name = target.path + (target.note ?? "");
   if (!new RegExp(pattern).test(name)) continue;
@@ -100,9 +119,10 @@ for (const target of TARGETS) {
     for (let run = 0; run < Number(runs); run += 1) {
       for (const [index, host] of hosts.entries()) timings[index].push(await measure(host, target, link));
     }
-    const cells = (["picture", "press"] as const).map((key) => {
+    const cells = (["picture", "press", "kilobytes"] as const).map((key) => {
       const [before, after] = timings.map((samples) => median(samples.map((sample) => sample[key])));
-      return hosts.length === 1 ? `${before} ms` : `${before} → ${after} ms (${(after / before).toFixed(2)}×)`;
+      const unit = key === "kilobytes" ? "kB" : "ms";
+      return hosts.length === 1 ? `${before} ${unit}` : `${before} → ${after} ${unit} (${(after / before).toFixed(2)}×)`;
     });
     console.log(`| ${name} | ${link.megabits} | ${cells.join(" | ")} |`);
   }

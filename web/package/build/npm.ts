@@ -47,7 +47,7 @@ function manifest(version: string): object {
 }
 
 /** Provides the modules of src/modules.d.ts from what web/build/api.ts wrote. */
-function engine(dist: string): Plugin {
+export function engine(dist: string): Plugin {
   const texts = JSON.parse(readFileSync(join(dist, "api/texts.json"), "utf8")) as object;
   const wasm = gzipSync(readFileSync(join(dist, "analysis_bg.wasm"))).toString("base64");
   const modules = {

@@ -3,7 +3,9 @@
 import "../embeds.test.mjs";
 import "../figure-settings.test.mjs";
 import "../figure.test.mjs";
+import "../handover.test.mjs";
 import "../hosts.test.mjs";
+import "../making.test.mjs";
 import "../note.test.mjs";
 import "../page.test.mjs";
 import "../pictures.test.mjs";

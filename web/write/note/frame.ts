@@ -16,6 +16,9 @@ const images = new Map<string, string>();
 /** The markup that each child of `main` was made from. */
 const sources = new WeakMap<Node, string | null>();
 
+/** The place that the cursor was in last. An author may scroll away from it and go on typing. */
+let revealed = "";
+
 function parse(html: string): Node[] {
   // A Content Security Policy blocks `style` attributes, but lets a script set the same styles.
   const innerHTML = html.replace(/<[^<>]+>/g, (tag) => tag.replace(' style="', ' data-style="'));
@@ -54,13 +57,15 @@ function partAt(index: number): Element | null {
   return walker.currentNode instanceof Comment ? walker.currentNode.nextElementSibling : main.firstElementChild;
 }
 
-/** Scrolls only if the place is out of view. `scrollIntoView` would also scroll the page around the frame. */
+/** Scrolls only if the cursor has moved to another place, and that is out of view. `scrollIntoView` would also scroll the page around the frame. */
 function reveal({ part, figure }: Place): void {
   const shown = figure ? main.querySelectorAll("highwater-figure[data-source], .broken-figure")[figure.index] : partAt(part);
   if (!shown) return;
   const { top, bottom } = shown.getBoundingClientRect();
   const isInView = bottom - top > innerHeight ? top < innerHeight / 2 && bottom > innerHeight / 2 : top >= 0 && bottom <= innerHeight;
-  if (!isInView) scrollBy(0, top - Math.max(0, (innerHeight - (bottom - top)) / 3));
+  const place = figure ? `figure ${figure.index}` : `part ${part}`;
+  if (!isInView && place !== revealed) scrollBy(0, top - Math.max(0, (innerHeight - (bottom - top)) / 3));
+  revealed = place;
   const player = shown as Partial<HighwaterFigure>;
   if (figure?.scenes) player.go?.(figure.scenes[player.state?.side ?? 0] ?? 1);
 }
