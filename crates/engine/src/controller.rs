@@ -21,7 +21,7 @@ use highwater_protocol::controller::{
 };
 use highwater_protocol::isr::IsrAnswer;
 use highwater_protocol::lag::Millis;
-use highwater_protocol::{BrokerEpoch, BrokerId, ErrorCode, KafkaVersion, PartitionId};
+use highwater_protocol::{BrokerEpoch, BrokerId, BrokerSet, ErrorCode, KafkaVersion, PartitionId};
 
 use self::changes::tell_change;
 use crate::command::{Election, Node};
@@ -86,6 +86,11 @@ impl ControllerNode {
         by: IsrChangedBy,
         effects: &mut Effects,
     ) {
+        let replaced = BrokerSet::from_iter(records.iter().filter_map(|record| match record {
+            MetadataRecord::RegisterBroker(registration) => Some(registration.id),
+            MetadataRecord::UnregisterBroker { broker, .. } => Some(*broker),
+            _ => None,
+        }));
         for record in records {
             let before = match &record {
                 MetadataRecord::PartitionChange { partition, .. } => {
@@ -102,8 +107,13 @@ impl ControllerNode {
                 MetadataRecord::PartitionChange { partition, change } => {
                     let after = self.controller.partition(*partition);
                     if let Some((before, after)) = before.zip(after) {
-                        let elected =
-                            tell_change(*partition, (&before, after), (change, by), effects);
+                        let elected = tell_change(
+                            *partition,
+                            (&before, after),
+                            (change, by),
+                            replaced,
+                            effects,
+                        );
                         self.counters.unclean_elections +=
                             u32::from(change.counts_as_unclean_election());
                         self.counters.elr_elections += u32::from(elected == Some(ElectedFrom::Elr));

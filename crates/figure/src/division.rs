@@ -58,6 +58,32 @@ pub(crate) fn by_moments(run: &Timeline, moments: &Moments) -> Scenes {
     with_opening(scenes)
 }
 
+/// Adds a scene wherever writes succeed again, unless one shows that already. A result that says so gets that picture too,
+/// and its own picture stays in the scene before it.
+pub(crate) fn with_recoveries(mut scenes: Scenes, storyboard: &Storyboard) -> Scenes {
+    let (run, Some(moments)) = (storyboard.now(), storyboard.moments()) else { return scenes };
+    let Some((mut result, _)) = scenes.pop() else { return scenes };
+    let mut recoveries = storyboard.recoveries();
+    let ends_well = storyboard.assessment().writes.waits_for.is_none();
+    if let Some((_, last)) = recoveries.pop_if(|(end, _)| ends_well && run.time_at(result) < *end) {
+        let index = moments.before_result().len();
+        let has_cause = !moments.list[index].now.statements.is_empty();
+        if scenes.iter().all(|(position, _)| *position != result) {
+            scenes.push((result, if has_cause { ShotText::Moment(index) } else { ShotText::Step }));
+        }
+        result = last;
+    }
+    for (end, position) in recoveries {
+        let is_shown = |other: usize| end <= run.time_at(other) && other <= position;
+        if position < result && !scenes.iter().any(|(other, _)| is_shown(*other)) {
+            scenes.push((position, ShotText::Recovery));
+        }
+    }
+    scenes.sort_shared_by_key(|(position, _)| *position);
+    scenes.push((result, ShotText::Result));
+    scenes
+}
+
 /// The captions, or else the first notable events.
 pub(crate) fn by_captions(run: &Timeline) -> Scenes {
     let mut scenes = Vec::from_iter(captions(run));

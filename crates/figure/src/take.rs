@@ -7,7 +7,7 @@ use highwater_answers::changed::Change;
 use highwater_answers::{assumptions, narration, notices};
 use highwater_engine::event::{Event, Fact, HighWatermarkCause};
 use highwater_engine::{Category, EventId};
-use highwater_phrase::{Lang, Sentence, figure};
+use highwater_phrase::{Lang, Sentence, figure, moments};
 use highwater_protocol::sorting::SharedSort;
 use highwater_scenario::Settings;
 use highwater_scenario::concept::Concept;
@@ -67,6 +67,8 @@ pub(crate) enum ShotText {
     Outcome(Rc<Change>),
     /// The sentence of the storyboard's moment with this index.
     Moment(usize),
+    /// Writes succeed again.
+    Recovery,
     /// The storyboard's result.
     Result,
     /// The caption of a `moment` statement, in place of another text.
@@ -133,6 +135,9 @@ impl Take {
             edits: Edits::default(),
         };
         match moments {
+            Some(moments) if timeline.model().shows_result() => take.set_scenes(
+                division::with_recoveries(division::by_moments(timeline, moments), &storyboard),
+            ),
             Some(moments) => take.set_scenes(division::by_moments(timeline, moments)),
             None => take.divide_by_captions(),
         }
@@ -316,6 +321,7 @@ impl Take {
                 self.moment_sentence(scene, lang).unwrap_or_default(),
                 lang,
             ),
+            Some(ShotText::Recovery) => moments::writes_resume(lang),
             Some(ShotText::Result) => self.result_paragraphs(lang).join(" "),
             Some(ShotText::Opening) => {
                 let state = self.timeline().state_at(0);

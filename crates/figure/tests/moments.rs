@@ -3,6 +3,7 @@
 use std::rc::Rc;
 
 use expect_test::expect;
+use highwater_engine::event::{ElectedFrom, Fact};
 use highwater_figure::{Division, Figure};
 use highwater_phrase::Lang::En;
 use highwater_scenario::failures::Failure;
@@ -31,7 +32,7 @@ fn a_run_made_by_hand_reaches_its_outage_and_its_cause() {
         Broker 2 crashes.
         Broker 1 crashes.
         The ISR is below the minimum.
-        1 in sync is below minimum 2: the leader rejects #S.
+        1 in sync is below minimum 2: #S is written, but gets no ack.
         Records: nothing is lost. Writes: they stop until a broker returns. The leader rejected #S with only 1 in sync (minimum 2)."#]].assert_eq(&captions(&open(TWO_CRASHES, Division::Moments)).join("\n"));
 }
 
@@ -87,4 +88,26 @@ fn the_diagrams_of_a_cause_show_where_each_release_truncates() {
         old.heading.as_ref().unwrap().contains("0.10") && old.svg.contains("truncates m2: HW 1")
     );
     assert!(new.svg.contains("end of epoch 0?") && !new.svg.contains("truncates m2"));
+}
+
+#[test]
+fn the_last_leader_is_elected_uncleanly_while_another_replica_is_eligible() {
+    let election = |topic: &str, script: &str| {
+        let text = format!(
+            "scenario playground\ncluster brokers=3 kafka=4.4\ntopic orders rf=3 min=2 {topic}\ntraffic 1/s\nwait 3s\n\
+             stop 2 clean\nwait 100ms\nstop 1 {script}\nwait 20s\n"
+        );
+        let figure = open(&text, Division::Moments);
+        let mut events = figure.take().unwrap().timeline().events();
+        events.find_map(|event| match event.fact {
+            Fact::LeaderElected { from, .. } => Some(from),
+            _ => None,
+        })
+    };
+    let broker_1_stays_eligible = "clean\nwait 200ms\nstop 0 power-cut\nwait 10s\nstart 0\nwait 5s";
+    assert_eq!(election("unclean=true", broker_1_stays_eligible), Some(ElectedFrom::AnyReplica));
+    let by_operator = format!("{broker_1_stays_eligible}\nelect unclean orders-0");
+    assert_eq!(election("", &by_operator), Some(ElectedFrom::AnyReplica));
+    let with_new_disk = format!("{broker_1_stays_eligible}\nreplace-disk 1\nstart 1");
+    assert_eq!(election("", &with_new_disk), Some(ElectedFrom::LastKnownLeader));
 }

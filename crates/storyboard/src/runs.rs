@@ -2,6 +2,7 @@
 //! results and scenes from here.
 
 mod moments;
+mod recovery;
 mod scenes;
 mod text;
 

@@ -260,7 +260,13 @@ impl Comparison {
         } else if now.outcome.lost == 0 && now.harms_records() {
             now.short_loss(lang)
         } else {
-            now.records(Details { elects_empty_leader: false, ..details }, lang)
+            let loss = now.records(Details { elects_empty_leader: false, ..details }, lang);
+            // A smaller loss stands under "Gain".
+            if now.outcome.lost > 0 && self.gains().contains(&Measure::Lost) {
+                consumers::only(lang, loss)
+            } else {
+                loss
+            }
         };
         result::was(lang, loss, self.before.short_loss(lang))
     }

@@ -5,6 +5,7 @@ use std::rc::Rc;
 use highwater_editor::{Document, FigureEdit, as_figure, draft, edit_figure};
 use highwater_figure::{Division, Figure};
 use highwater_phrase::Lang;
+use highwater_scenario::availability::Service;
 use highwater_scenario::failures::Failure;
 use highwater_scenario::model::Scenario;
 use highwater_scenario::{Settings, library};
@@ -168,4 +169,28 @@ fn an_edit_whose_moment_has_moved_is_reported_and_its_caption_is_kept() {
     assert!(on_side(&text, 0).contains(&"내 문장".to_owned()));
     let repeated = Scenario::parse(&format!("{SETUP}moment 1s hide\nmoment 1000ms say \"a\"\n"));
     assert_eq!(repeated.unwrap_err()[0].line, 5);
+}
+
+#[test]
+fn a_figure_shows_writes_succeed_wherever_its_result_says_so() {
+    let english = |text: &str| {
+        let figure = open(&as_figure(text).unwrap(), "");
+        let take = figure.take().unwrap();
+        let scene = |(index, scene): (usize, &highwater_figure::Shot)| {
+            let state = take.timeline().state_at(scene.position);
+            (
+                take.text(index, Lang::En),
+                Service::of(&state, take.timeline().acks()).write_outage.is_none(),
+            )
+        };
+        Vec::from_iter(take.scenes().iter().enumerate().map(scene))
+    };
+    let between = english(BY_HAND).into_iter().find(|(text, _)| text == "Writes succeed again.");
+    assert!(between.is_some_and(|(_, is_writable)| is_writable), "{:#?}", english(BY_HAND));
+    let cut = format!("{SETUP}traffic 1/s\nwait 3s\ncut 0 2\nwait 1min\n");
+    for text in [&cut, Failure::named("stale-and-empty-return").unwrap().text()] {
+        let scenes = english(text);
+        let [.., (_, false), (result, true)] = &scenes[..] else { panic!("{scenes:#?}") };
+        assert!(result.contains("succeed"), "{result}");
+    }
 }

@@ -1,16 +1,18 @@
 //! The facts of a partition change record.
 
 use highwater_protocol::control::{LeaderField, PartitionChange, PartitionRegistration};
-use highwater_protocol::{BrokerId, PartitionId};
+use highwater_protocol::{BrokerId, BrokerSet, PartitionId};
 
 use crate::effects::Effects;
 use crate::event::{ElectedFrom, Fact, IsrChangedBy};
 
 /// Says what a record changed in a partition. Returns how a new leader was chosen, if one was.
+/// `replaced` has the brokers whose registrations the same batch of records replaces or removes.
 pub(super) fn tell_change(
     partition: PartitionId,
     (before, after): (&PartitionRegistration, &PartitionRegistration),
     (change, by): (&PartitionChange, IsrChangedBy),
+    replaced: BrokerSet,
     effects: &mut Effects,
 ) -> Option<ElectedFrom> {
     let moved = (&before.replicas, &before.adding, &before.removing)
@@ -43,8 +45,11 @@ pub(super) fn tell_change(
         return None;
     };
     // A leader's request leads to an election when it adds the last replica of a reassignment to the ISR.
-    let from =
-        if by == IsrChangedBy::Leader { ElectedFrom::Isr } else { elected_from(before, leader) };
+    let from = if by == IsrChangedBy::Leader {
+        ElectedFrom::Isr
+    } else {
+        elected_from(before, leader, replaced)
+    };
     let recovery = after.recovery;
     effects.fact(Fact::LeaderElected {
         partition,
@@ -58,12 +63,19 @@ pub(super) fn tell_change(
 }
 
 /// From which set a new leader came, by the registration before the election.
-fn elected_from(before: &PartitionRegistration, leader: BrokerId) -> ElectedFrom {
+fn elected_from(
+    before: &PartitionRegistration,
+    leader: BrokerId,
+    replaced: BrokerSet,
+) -> ElectedFrom {
+    // While the ELR keeps a member, only an unclean election can choose the last known leader.
+    let has_candidate =
+        !before.isr.is_empty() || before.elr.iter().any(|member| !replaced.contains(*member));
     if before.isr.contains(&leader) {
         ElectedFrom::Isr
     } else if before.elr.contains(&leader) {
         ElectedFrom::Elr
-    } else if before.isr.is_empty() && before.last_known_elr.leader() == Some(leader) {
+    } else if !has_candidate && before.last_known_elr.leader() == Some(leader) {
         ElectedFrom::LastKnownLeader
     } else {
         ElectedFrom::AnyReplica

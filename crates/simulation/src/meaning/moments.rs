@@ -74,6 +74,7 @@ fn holds(
         Statement::SendsWithoutAck => is_acked && batch?.acks == Acks::None,
         Statement::Accepts(isr) => has_isr(state, id, isr)? && !batch?.appends.is_empty(),
         Statement::Rejects(isr) => has_isr(state, id, isr)? && isr.size < isr.minimum && of_write.any(is_rejection),
+        Statement::RejectsAppended(isr) => has_isr(state, id, isr)? && isr.size < isr.minimum && of_write.any(is_rejection) && copies?.contains(state.leader(id)?),
         Statement::StillHeld => batch?.outcome == ProduceOutcome::Pending,
         Statement::SendsAgain => of_write.any(|fact| matches!(fact, Fact::ProduceSent { attempt: 2.., .. })),
         Statement::IsOn(brokers) => copies? == brokers,

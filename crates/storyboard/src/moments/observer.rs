@@ -157,6 +157,13 @@ impl<'a> Observer<'a> {
             .and_then(|event| Decision::of_minimum(write, event))
             .map(|decision| decision.kind)
         {
+            Some(DecisionKind::Rejected(isr))
+                if state
+                    .acting_leader(self.partition)
+                    .is_some_and(|leader| write.offset_on(state, leader.broker).is_some()) =>
+            {
+                return Some(Statement::RejectsAppended(isr));
+            }
             Some(DecisionKind::Rejected(isr)) => return Some(Statement::Rejects(isr)),
             Some(DecisionKind::Accepted(isr))
                 if self.is_about(Question::Minimum)

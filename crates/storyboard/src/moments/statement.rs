@@ -24,6 +24,8 @@ pub enum Statement {
     SendsWithoutAck,
     Accepts(IsrSize),
     Rejects(IsrSize),
+    /// The same for a record that the leader has appended already.
+    RejectsAppended(IsrSize),
     /// The producer has no final response yet.
     StillHeld,
     SendsAgain,
@@ -88,6 +90,7 @@ impl Marks {
                     Statement::Fetches(_)
                         | Statement::Accepts(_)
                         | Statement::Rejects(_)
+                        | Statement::RejectsAppended(_)
                         | Statement::InSync(_)
                 )
             }),
@@ -135,6 +138,9 @@ impl Statement {
             Self::Accepts(IsrSize { size: 1, .. }) => words::accepts_alone(lang, record),
             Self::Accepts(isr) => words::accepts(lang, record, isr.size, isr.minimum),
             Self::Rejects(isr) => words::rejects(lang, record, isr.size, isr.minimum),
+            Self::RejectsAppended(isr) => {
+                words::rejects_appended(lang, record, isr.size, isr.minimum)
+            }
             Self::StillHeld => words::still_held(lang, record),
             Self::SendsAgain => words::sends_again(lang, record),
             Self::IsOn(holders) if holders.len() == 1 => {
