@@ -40,7 +40,7 @@ export function parse(path: string, text: string): Source {
   const headings: Heading[] = [];
   let formerIds: string[] = [];
   tokens.forEach((token, index) => {
-    if (token.type === "inline") formerIds.push(...(/^<a id="([\w-]+)"><\/a>$/.exec(token.content)?.slice(1) ?? []));
+    if (token.type === "inline") formerIds.push(...(/^<a id="([\p{L}\d_-]+)"><\/a>$/u.exec(token.content)?.slice(1) ?? []));
     if (token.type !== "heading_open") return;
     const text = plainText(tokens[index + 1]);
     headings.push({ level: Number(token.tag[1]), text, id: slugger.slug(text), formerIds });

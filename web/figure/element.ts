@@ -76,7 +76,6 @@ export class FigureElement extends HTMLElement implements HighwaterFigure {
   connectedCallback(): void {
     connectedFigures.add(this);
     this.applyLanguage();
-    this.applyTheme();
     this.size.observe(this);
     const slide = slideOf(this);
     this.classList.toggle("on-slide", slide !== null);
@@ -282,6 +281,8 @@ export class FigureElement extends HTMLElement implements HighwaterFigure {
   private resize(): void {
     const onSlide = this.classList.contains("on-slide") && !this.fullScreen.isOn;
     const { clientWidth } = this.fullScreen.isOn ? this.frame : this;
+    // The page's styles are computed by now. Reading them on connection would compute them again for each figure.
+    this.applyTheme();
     if (onSlide) this.scheduleFit();
     this.classList.toggle("narrow", !onSlide && 0 < clientWidth && clientWidth < NARROW_BELOW_PX);
     this.playback?.picture.resize();

@@ -64,11 +64,17 @@ export class Picture {
     if (focused >= 0) marks().at(focused)?.focus({ preventScroll: true });
   }
 
-  /** The caption is about the new run, so a picture that has to scroll begins there if that run would be mostly hidden. */
+  /**
+   * The caption is about the new run, so a picture that has to scroll begins there if that run would be mostly hidden.
+   * It scrolls further if the marked part of that run is still hidden.
+   */
   private revealNewRun(): void {
     const { root } = this;
-    const [run, frame] = [root.querySelector("[data-run=now]")?.getBoundingClientRect(), root.getBoundingClientRect()];
-    if (run && run.top + run.height / 2 > frame.bottom) root.scrollTop += (run.top - frame.top) * root.clientHeight / frame.height;
+    const frame = root.getBoundingClientRect();
+    const [run, marked] = ["[data-run=now]", "[data-run=now] .differs"].map((selector) => root.querySelector(selector)?.getBoundingClientRect());
+    const toRun = run && run.top + run.height / 2 > frame.bottom ? run.top - frame.top : 0;
+    const distance = Math.max(toRun, marked ? marked.bottom - frame.bottom : 0);
+    if (distance > 0) root.scrollTop += distance * root.clientHeight / frame.height;
   }
 
   /** Redraws if the available size has changed. */

@@ -36,7 +36,7 @@ export class ShareDialog {
       box.addEventListener("change", () => this.update());
     }
     this.sliders = this.controls();
-    this.steps = new Steps(subject, page);
+    this.steps = new Steps(subject, page, () => this.update());
     this.address = new AddressField(page.base, subject.lang, () => this.update());
     dialog.lang = subject.lang;
     dialog.classList.toggle("dark", page.dark);

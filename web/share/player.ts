@@ -19,9 +19,3 @@ export function openFigure(subject: Subject, text: string, loaded?: typeof Playe
   const distances = player.outline().scenes.map((_, scene) => Math.abs(Number(new URLSearchParams(player.query(scene)).get("at")) - subject.position));
   return { player, scene: distances.lastIndexOf(Math.min(...distances)) };
 }
-
-/** Both sides of its switch at their result, unless it shows two runs already. The caller frees the player. */
-export function openBothSides(figure: OpenFigure): OpenFigure | undefined {
-  const player = figure.player.outline().before === undefined ? figure.player.withBothSides() : undefined;
-  return player && { player, scene: player.outline().result?.scene ?? 0 };
-}

@@ -9,8 +9,9 @@ import { copyField } from "./copy.ts";
 import { type Destination, type HostedForm, isForBlog, isHosted, type LocalForm, type Step, type Way } from "./destinations.ts";
 import { fileButtons, fileName, pictureStem } from "./files.ts";
 import { MESSAGES, type Messages } from "./messages.ts";
-import { openBothSides, type OpenFigure, openFigure } from "./player.ts";
+import { type OpenFigure, openFigure } from "./player.ts";
 import { htmlName, saveButton } from "./save.ts";
+import { SideChoice } from "./sides.ts";
 import type { Choices, Target } from "./snippets.ts";
 import * as snippets from "./snippets.ts";
 import type { Page, Subject } from "./subject.ts";
@@ -25,17 +26,17 @@ export class Steps {
   readonly root = element("div", { class: "steps" });
   /** Whether a step gives a figure, whose controls can be chosen. The playground always has its own. */
   hasControls = false;
-  private readonly wantsBothSides = element("input", { type: "checkbox" });
   private readonly messages: Messages;
   private loadedPlayer?: typeof Player;
   private figure?: OpenFigure;
-  private bothSides?: OpenFigure;
+  private sides?: SideChoice;
   /** The other ways that the author has unfolded. They stay open when a choice changes. */
   private readonly unfolded = new Set<Way>();
   /** Aborted when the steps are replaced. */
   private shown = new AbortController();
 
-  constructor(private readonly subject: Subject, private readonly page: Page) {
+  /** `onChange` has to call `show`. */
+  constructor(private readonly subject: Subject, private readonly page: Page, private readonly onChange: () => void) {
     this.messages = MESSAGES[subject.lang];
   }
 
@@ -43,10 +44,6 @@ export class Steps {
   show(destination: Destination, choices: Choices, base?: string): void {
     this.shown.abort();
     this.shown = new AbortController();
-    this.wantsBothSides.addEventListener("change", () => {
-      this.show(destination, choices, base);
-      this.wantsBothSides.focus();
-    }, { signal: this.shown.signal });
     const hasLibrary = base === this.page.base && !("highwaterEmbedOnly" in globalThis);
     const target = base ? { ...choices, base, hasLibrary } : undefined;
     const isPossible = ({ form }: Step) => (isHosted(form) ? target !== undefined : !isForBlog(form) || this.page.base !== undefined);
@@ -65,7 +62,7 @@ export class Steps {
 
   dispose(): void {
     this.shown.abort();
-    this.bothSides?.player.free();
+    this.sides?.dispose();
     if (this.subject.kind === "run") this.figure?.player.free();
   }
 
@@ -122,13 +119,11 @@ export class Steps {
     const cause = this.subject.kind === "run" ? this.subject.sequence : undefined;
     if (form === "mermaid") return [copyField(fenced("mermaid", cause ?? figure.player.sequence()), messages)];
 
-    this.bothSides ??= openBothSides(figure);
-    const oneSide = { player: figure.player, scene: choices.atMoment || kind === "figure" ? figure.scene : 0 };
-    const pictured = (this.wantsBothSides.checked && this.bothSides) || oneSide;
+    const sides = (this.sides ??= new SideChoice(figure, messages.bothSides, this.onChange));
+    const pictured = sides.pictured({ player: figure.player, scene: choices.atMoment || kind === "figure" ? figure.scene : 0 });
     const stem = pictureStem(text, pictured);
     if (form === "markdownPicture") return [copyField(snippets.markdownPicture(title, fileName(stem, "animatedSvg"), target), messages)];
-    const buttons = fileButtons(form, { ...pictured, stem, dark: page.dark, messages, signal });
-    return this.bothSides ? [element("label", {}, this.wantsBothSides, messages.bothSides), buttons] : [buttons];
+    return [sides.root, fileButtons(form, { ...pictured, stem, dark: page.dark, messages, signal })];
   }
 
   /** A plain fence, with options on request. */

@@ -30,6 +30,8 @@ async function host(t, body, { headers = {}, head = "", html = 'lang="en"', ...o
 const SCRIPT = `<script src="./figure.js" defer></script>`;
 const inside = (page, selector, index = 0) => page.locator("highwater-figure").nth(index).locator(selector);
 const isReady = (page, index = 0) => inside(page, ".go", index).waitFor();
+/** A stored picture is scaled, and the module draws one of the column's width. */
+const hasModule = (page, index = 0) => inside(page, ".picture svg:not([viewBox^='0 0 720 '])", index).waitFor();
 const sentence = (page) => inside(page, ".say").innerText();
 
 /** Presses "continue" until the scene has ended, which takes no time for those who want no motion. */
@@ -153,8 +155,8 @@ test("a question says what is about to happen", async (t) => {
   await isReady(page);
   for (let press = 0; press < 9 && (await inside(page, ".choices button").count()) === 0; press += 1) await next(page);
   await page.getByText(/^Assume: .*crashed/).waitFor();
-  const [picture, drawing] = await Promise.all([".picture", ".picture svg"].map((it) => inside(page, it).first().boundingBox()));
-  assert.ok(drawing.height <= picture.height + 1);
+  const overflow = await inside(page, ".picture").evaluate((picture) => picture.querySelector("svg").getBoundingClientRect().height - picture.getBoundingClientRect().height);
+  assert.ok(overflow <= 1);
 });
 
 test("a figure is a table, a diagram and a file as well", async (t) => {
@@ -183,8 +185,8 @@ test("the only figure in sight takes the arrow keys", async (t) => {
 });
 
 test("a scene plays so slowly that it can be followed, and a second press ends it", async (t) => {
-  const page = await host(t, `<highwater-figure scenario="two-crashes"></highwater-figure>${SCRIPT}`, { motion: "no-preference" });
-  await isReady(page);
+  const page = await host(t, `<highwater-figure scenario="two-crashes" controls="min"></highwater-figure>${SCRIPT}`, { motion: "no-preference" });
+  await hasModule(page);
   await next(page);
   await inside(page, ".fly").first().waitFor();
   assert.ok(await page.evaluate(() => document.querySelector("highwater-figure").playing));
@@ -213,13 +215,13 @@ test("a page can drive a figure and hear of its scenes", async (t) => {
 });
 
 test("ten figures on a page share one program, and load when they come near", async (t) => {
-  const one = `<highwater-figure scenario="two-crashes"></highwater-figure>`;
+  const one = `<highwater-figure scenario="two-crashes" controls="min"></highwater-figure>`;
   const page = await host(t, one.repeat(10) + SCRIPT);
   await isReady(page);
   const count = () => page.evaluate(() => [...document.querySelectorAll("highwater-figure")].filter((figure) => figure.state).length);
   assert.ok((await count()) <= 3, `${await count()} were loaded`);
   await page.locator("highwater-figure").nth(9).scrollIntoViewIfNeeded();
-  await isReady(page, 9);
+  await hasModule(page, 9);
   const scripts = await page.evaluate(() => performance.getEntriesByType("resource").filter(({ name }) => /engine\.js|\.wasm/.test(name)).length);
   assert.equal(scripts, 1);
 });
@@ -292,7 +294,7 @@ test("one file has everything, and runs from a disk", async (t) => {
   assert.equal(await page.locator("select").inputValue(), "two-crashes");
   await page.locator("select").selectOption("second-partition");
   await inside(page, "h3").filter({ hasText: /재시작|restart/ }).waitFor();
-  assert.ok(statSync(join(DIST, "offline.html")).size <= 1_890_000);
+  assert.ok(statSync(join(DIST, "offline.html")).size <= 1_910_000);
 });
 
 test("settings that are none are named in the figure's place", async (t) => {

@@ -31,9 +31,9 @@ async function playUntil(page, id, hasText) {
   }
 }
 
-async function copied(page, destination) {
+async function copied(page, destination, alternative) {
   await click(page, "share");
-  const snippet = await copy(page, destination);
+  const snippet = await copy(page, destination, alternative);
   await page.keyboard.press("Escape");
   return snippet;
 }
@@ -260,7 +260,7 @@ test("a grid that cannot be computed says so", async (t) => {
 for (const lang of ["ko", "en"]) {
   test(`in ${lang} the embedded form fits 768 × 430 with its sliders, and reports its height`, async (t) => {
     const { page } = await open(t, { lang, hash: "power-cut" });
-    const html = await copied(page, /Tistory|티스토리/);
+    const html = await copied(page, /Tistory|티스토리/, "iframe");
     const { page: post } = await open(t, { path: "played/ack-lost.strict.html", started: false });
     const message = await post.evaluate((html) => new Promise((resolve) => {
       addEventListener("message", ({ data }) => resolve(data));

@@ -138,6 +138,10 @@ test("a picture is named after its side, or has both", async (t) => {
   await shareFigure(page);
   await page.getByRole("radio", { name: "Slides" }).check();
   assert.equal((await download(page, "SVG")).name, "acks-and-a-crash-acks-all.svg");
+  await page.getByRole("radio", { name: "acks=1" }).check();
+  const other = await download(page, "SVG");
+  assert.equal(other.name, "acks-and-a-crash-acks-1.svg");
+  assert.doesNotMatch(other.content.toString(), /acks=all/);
   await page.getByLabel("Both sides").check();
   assert.match((await download(page, "SVG")).content.toString(), />acks=1<[^]*>m2 lost<[^]*>acks=all<[^]*>m2 kept<[^]*Gain/);
   for (const type of ["PNG", "GIF"]) {

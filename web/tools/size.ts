@@ -68,17 +68,17 @@ async function search(page: Page): Promise<void> {
 
 // In Korean, whose catalog is the larger one.
 const VISITS: Visit[] = [
-  { name: "Learn, every figure", path: "learn.html", budget: 1196, use: useFigures },
-  { name: "scenario page", path: "ko/two-crashes.html", budget: 1090, use: useFigures },
-  { name: "figure on another site", path: EMBEDDING_PAGE, budget: 1087, use: useFigures },
-  { name: "playground with its table", path: "index.html?details=1", budget: 1400, use: waitForTable },
-  { name: "a scenario, an answer and a search", path: "index.html?details=1#two-crashes", budget: 2695, use: askAndSearch, moduleCount: 2 },
-  { name: "the playground and a picture of it", path: "index.html?details=1", budget: 2680, use: sharePicture, moduleCount: 2 },
-  { name: "the editor and Share", path: "write.html", budget: 1291, use: share },
+  { name: "Learn, every figure", path: "learn.html", budget: 1206, use: useFigures },
+  { name: "scenario page", path: "ko/two-crashes.html", budget: 1105, use: useFigures },
+  { name: "figure on another site", path: EMBEDDING_PAGE, budget: 1099, use: useFigures },
+  { name: "playground with its table", path: "index.html?details=1", budget: 1403, use: waitForTable },
+  { name: "a scenario, an answer and a search", path: "index.html?details=1#two-crashes", budget: 2700, use: askAndSearch, moduleCount: 2 },
+  { name: "the playground and a picture of it", path: "index.html?details=1", budget: 2686, use: sharePicture, moduleCount: 2 },
+  { name: "the editor and Share", path: "write.html", budget: 1312, use: share },
   // The sandboxed preview can't share the page's module.
-  { name: "a note with a figure", path: "write.html", budget: 2660, use: previewNote, moduleCount: 2 },
-  { name: "before.html with a report", path: "before.html", budget: 1265, use: assessExample },
-  { name: "the manual and a search of the site", path: "docs/ko/index.html", budget: 225, use: search, moduleCount: 0 },
+  { name: "a note with a figure", path: "write.html", budget: 2755, use: previewNote, moduleCount: 2 },
+  { name: "before.html with a report", path: "before.html", budget: 1269, use: assessExample },
+  { name: "the manual and a search of the site", path: "docs/ko/index.html", budget: 229, use: search, moduleCount: 0 },
 ];
 
 const kilobytes = (bytes: number) => `${(bytes / 1000).toFixed(1)} kB`;

@@ -5,6 +5,7 @@ import type { FigureEdit, Report } from "wasm:editor";
 import { CONTROL_NAMES } from "../figure/controls.ts";
 import { element } from "../figure/dom.ts";
 import type { FigureElement } from "../figure/element.ts";
+import { describe } from "./editor.ts";
 import { FigureEditor } from "./figure-editor.ts";
 import { messages } from "./messages.ts";
 import { sceneAt } from "./scenes.ts";
@@ -19,6 +20,7 @@ interface Actions {
 export class Preview {
   private readonly note = element("p", { class: "note" });
   private readonly boxes = Object.keys(CONTROL_NAMES).map((value) => element("input", { type: "checkbox", value }));
+  private readonly controlWarning = element("p", { role: "status" });
   private readonly controls = element("fieldset", { class: "reader-controls" }, element("legend", {}, messages.readerControls));
   readonly root = element("section", { class: "preview", "aria-label": messages.preview }, this.note, this.controls);
   private editors: FigureEditor[] = [];
@@ -30,12 +32,17 @@ export class Preview {
   private loaded: Promise<unknown> = Promise.resolve();
   /** Whether the next text was changed in the preview, which then stays at its scene. */
   private keepsScene = false;
+  private problems: Report["diagnostics"] = [];
 
   constructor(private readonly actions: Actions) {
-    this.controls.append(...this.boxes.map((box) => element("label", {}, box, CONTROL_NAMES[box.value])));
+    this.controls.append(...this.boxes.map((box) => element("label", {}, box, CONTROL_NAMES[box.value])), this.controlWarning);
     this.controls.addEventListener("change", () => {
+      const known = this.problems.map(({ message }) => message);
       this.edit({ controls: this.boxes.filter(({ checked }) => checked).map(({ value }) => value).join() });
       actions.flush();
+      // On a phone, the list of warnings is far below the figure.
+      const added = this.problems.find(({ message }) => !known.includes(message));
+      if (added) this.controlWarning.append(describe(added));
     });
   }
 
@@ -47,6 +54,8 @@ export class Preview {
   show(text: string, report: Report | undefined, line: number): void {
     const { keepsScene } = this;
     this.keepsScene = false;
+    this.problems = report?.diagnostics ?? [];
+    this.controlWarning.replaceChildren();
     if (!report) this.clear();
     this.sides = report?.sides ?? [];
     const isPlayable = this.sides.length > 0;
@@ -100,7 +109,9 @@ export class Preview {
       },
       reset: () => this.play(() => 1),
     });
-    this.controls.before(editor.root);
+    // The controls stay within reach below the first figure.
+    if (this.root.querySelector(".editable")) this.root.append(editor.root);
+    else this.controls.before(editor.root);
     for (const type of ["pointerdown", "focusin"]) editor.root.addEventListener(type, () => (this.active = editor.figure), true);
     return editor;
   }

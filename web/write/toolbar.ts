@@ -21,7 +21,14 @@ interface Actions {
 
 const dates = new Intl.DateTimeFormat(lang, { month: "short", day: "numeric", hour: "numeric", minute: "numeric", hourCycle: "h23" });
 
-const label = (draft: Draft) => `${draft.text.trim() ? draftName(draft) : messages.templateBlank} · ${dates.format(draft.updated)}`;
+/** Figures that are made from one run have the same name, so their titles tell them apart. */
+function titleOf(draft: Draft): string {
+  if (!draft.text.trim()) return messages.templateBlank;
+  const title = draft.note ? undefined : new RegExp(`^title (?:${lang} )?"(.+)"`, "m").exec(draft.text)?.[1];
+  return title?.replace(/\\(.)/g, "$1").slice(0, 60) ?? draftName(draft);
+}
+
+const label = (draft: Draft) => `${titleOf(draft)} · ${dates.format(draft.updated)}`;
 
 /** Drafts that would have the same label, such as the copy that a second tab keeps, are numbered from the oldest. */
 function labels(drafts: Draft[]): string[] {

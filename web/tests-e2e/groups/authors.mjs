@@ -1,0 +1,6 @@
+// The editor that writes figures, and Share.
+
+import "../making.test.mjs";
+import "../note.test.mjs";
+import "../share.test.mjs";
+import "../write.test.mjs";
