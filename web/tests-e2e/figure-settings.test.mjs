@@ -190,3 +190,17 @@ test("a caption shows inline code, and markup in it stays text", async (t) => {
   const page = await openFigure(t, { text: `${HEADER}say "Set \`<b>acks</b>\` first."` });
   assert.deepEqual(await page.locator(".say code").allTextContents(), ["<b>acks</b>"]);
 });
+
+test("in a phone's frame, two runs scroll to the broker that the caption names", async (t) => {
+  const script = "consume from 0\ntraffic 1/s\nwait 3s\nstop 3 crash\nwait 20s\n";
+  const page = await openFigure(t, { text: HEADER.replace("brokers=3", "brokers=4").replace("rf=3", "rf=4") + script, controls: "rf,min" }, { width: 390, height: 800 });
+  const frame = (await publish(t, page, `<iframe width="390" height="560" src="${page.url()}"></iframe>`)).frameLocator("iframe");
+  await frame.locator("[name=rf]").press("ArrowLeft");
+  await frame.locator("[data-run=now]").waitFor();
+  const marks = await frame.locator("highwater-figure").evaluate((figure) => Array.from({ length: figure.state.scenes }, (_, index) => {
+    figure.go(index + 1);
+    const [picture, marked] = [".picture", "[data-run=now] .differs"].map((selector) => figure.shadowRoot.querySelector(selector));
+    return marked && { overflow: marked.getBoundingClientRect().bottom - picture.getBoundingClientRect().bottom, scrolled: picture.scrollTop };
+  }).filter(Boolean));
+  assert.ok(marks.some(({ scrolled }) => scrolled > 0) && marks.every(({ overflow }) => overflow <= 1), JSON.stringify(marks));
+});

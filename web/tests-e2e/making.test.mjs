@@ -171,3 +171,12 @@ test("Share recommends one way for each destination, and offers no code block th
   await page.goto(await dialog.locator(".warning a").getAttribute("href"));
   assert.match(await written(page), /\nshow result\n[^]* rf=1 /);
 });
+
+test("a control that adds a warning shows it beside its checkbox, and the draft is listed by its title", async (t) => {
+  const { page } = await open(t);
+  await write(page, 'scenario mine\ntitle "Broker \\"2\\" stops"\ncontrols acks\ncluster brokers=3 kafka=4.1\ntopic orders rf=3 min=2\nproduce m1\nuntil acked m1\nstop 2 crash\nwait 20s\n');
+  await shows(page, "select", 'Broker "2" stops');
+  assert.equal(await page.locator(".reader-controls p").textContent(), "");
+  await page.getByRole("checkbox", { name: "replication.factor" }).check();
+  await shows(page, ".reader-controls p", "rf=");
+});

@@ -37,6 +37,8 @@ export function pickFigure({ figures }: Library, insert: (name: string, controls
   const field = element("input", { type: "search", placeholder: messages.filter, "aria-label": messages.filter });
   const update = async () => {
     const query = field.value.trim();
+    // On a slow link, the figures that don't match must not pass for results.
+    list.replaceChildren(element("progress", { "aria-label": messages.filter }));
     const addresses = query ? await search(query) : [...choices.keys()];
     if (query !== field.value.trim()) return;
     const named = `${lang}/${query}.html`;
