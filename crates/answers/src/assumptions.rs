@@ -31,6 +31,8 @@ pub enum Assumption {
     /// The broker with this id is elected as soon as it returns with a new disk. Kafka does so only if the broker has reported
     /// its directories before it is unfenced. Source: `ReplicationControlManager.handleAssignReplicasToDirs`.
     DirectoryReport(u32),
+    /// Traffic without `producers` has buffered more than one producer can. A few producers would have blocked.
+    LargeBuffers,
 }
 
 impl Assumption {
@@ -41,7 +43,8 @@ impl Assumption {
             .into_iter()
             .chain(preload_age(run))
             .chain(mirror_release(run))
-            .chain(many_producers(run))
+            .chain(if_any_cluster(run, Cluster::assumes_many_producers, Assumption::ManyProducers))
+            .chain(if_any_cluster(run, Cluster::assumes_large_buffers, Assumption::LargeBuffers))
             .chain(directory_report(run))
             .collect()
     }
@@ -65,6 +68,7 @@ impl Assumption {
             Assumption::PreloadAge(_) => "preload-age",
             Assumption::MirrorRelease(_) => "mirror-release",
             Assumption::ManyProducers => "many-producers",
+            Assumption::LargeBuffers => "large-buffers",
             Assumption::DirectoryReport(_) => "directory-report",
         }
     }
@@ -92,6 +96,7 @@ impl Assumption {
             Assumption::DirectoryReport(broker) => words::assumes_directory_report(lang, *broker),
             Assumption::PreloadAge(topic) => words::assumes_new_preload(lang, &**topic),
             Assumption::ManyProducers => capacity::assumes_many_producers(lang),
+            Assumption::LargeBuffers => capacity::assumes_large_buffers(lang),
             Assumption::MirrorRelease(kafka) => {
                 words::assumes_mirror_release(lang, Release::MIRROR_MAKER.to_string(), *kafka)
             }
@@ -129,12 +134,13 @@ fn as_paragraph(assumptions: &[Assumption], lang: Lang) -> Option<String> {
     (!texts.is_empty()).then(|| texts.join(" "))
 }
 
-fn many_producers(run: &Timeline) -> Option<Assumption> {
+fn if_any_cluster(
+    run: &Timeline,
+    assumes: fn(&Cluster) -> bool,
+    assumption: Assumption,
+) -> Option<Assumption> {
     let clusters = run.last_clusters();
-    [clusters.source(), clusters.active()]
-        .into_iter()
-        .any(Cluster::assumes_many_producers)
-        .then_some(Assumption::ManyProducers)
+    [clusters.source(), clusters.active()].into_iter().any(assumes).then_some(assumption)
 }
 
 fn directory_report(run: &Timeline) -> Option<Assumption> {

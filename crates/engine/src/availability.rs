@@ -32,7 +32,7 @@ impl Cluster {
                     it.to == serving && self.ledger.batch(*id).partition == partition
                 });
         serving.is_some()
-            && !(acks == Acks::All && self.traffic().is_expiring(partition))
+            && !(acks != Acks::None && self.traffic().is_expiring(partition))
             && self.producer.pending.iter().all(|(id, pending)| {
                 let batch = self.ledger.batch(*id);
                 batch.partition != partition

@@ -224,6 +224,8 @@ pub(crate) struct Storage {
     pub(crate) write_limits: Rare<Option<Rc<WriteLimits>>>,
     /// Whether traffic with `acks=all` that does not name its producers has left a member of the ISR behind.
     pub(crate) assumes_many_producers: Rare<bool>,
+    /// Whether such traffic, with any `acks`, has buffered more than one producer can.
+    pub(crate) assumes_large_buffers: Rare<bool>,
 }
 
 impl Storage {

@@ -59,6 +59,8 @@ mod backpressure;
 mod controller_disks;
 #[macro_use]
 mod features;
+#[macro_use]
+mod saturation;
 mod category;
 mod history;
 mod rule;
@@ -223,7 +225,7 @@ macro_rules! facts {
 }
 
 // The digests of released runs depend on this order, so a new fact goes last.
-clients!(replication control brokers promises quorum group voters producer hosts applications limits restored capacity tiers mirror backpressure controller_disks features facts;);
+clients!(replication control brokers promises quorum group voters producer hosts applications limits restored capacity tiers mirror backpressure controller_disks features saturation facts;);
 
 impl Fact {
     /// Whether its ids are those of controllers, which the brokers' `node.id` don't apply to.

@@ -5,6 +5,7 @@ use std::collections::VecDeque;
 use highwater_protocol::backpressure::{Producers, SlowestReplica};
 use highwater_protocol::bandwidth::{LimitedBy, bytes_in};
 use highwater_protocol::lag::Millis;
+use highwater_protocol::produce::Acks;
 
 /// What slowed producers have failed to write during a run.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug, Default)]
@@ -36,9 +37,10 @@ pub(crate) struct BufferRates {
     pub(crate) capacity: u64,
 }
 
-#[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
+#[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub(crate) struct SendBuffer {
     pub(crate) producers: Option<Producers>,
+    pub(crate) acks: Acks,
     pub(crate) slowest: Option<SlowestReplica>,
     pub(crate) rates: BufferRates,
     /// The time between two records.
@@ -47,7 +49,7 @@ pub(crate) struct SendBuffer {
     pub(crate) record_size: u64,
     /// When the next record leaves; `None` before the first write.
     pub(crate) next_at: Option<Millis>,
-    /// The delivery timeout, while every write reaches it.
+    /// The delivery timeout, while writes reach it.
     expires_after: Option<Millis>,
     /// The time and the size of each write, oldest first.
     writes: VecDeque<(Millis, u64)>,
@@ -58,6 +60,22 @@ pub(crate) struct SendBuffer {
 }
 
 impl SendBuffer {
+    pub(crate) fn new(acks: Acks) -> SendBuffer {
+        SendBuffer {
+            producers: None,
+            acks,
+            slowest: None,
+            rates: BufferRates::default(),
+            interval: 0,
+            record_size: 0,
+            next_at: None,
+            expires_after: None,
+            writes: VecDeque::new(),
+            level: 0,
+            changed_at: 0,
+        }
+    }
+
     pub(crate) fn bytes(&self) -> u64 {
         self.writes.iter().map(|(_, bytes)| bytes).sum()
     }
@@ -66,8 +84,9 @@ impl SendBuffer {
         self.rates.sent < self.rates.offered
     }
 
-    pub(crate) fn is_expiring(&self) -> bool {
-        self.expires_after.is_some()
+    /// With `acks=0`, a write that leaves the buffer in time has succeeded, so only the others expire.
+    pub(crate) fn expires_every_write(&self) -> bool {
+        self.expires_after.is_some() && self.acks != Acks::None
     }
 
     pub(crate) fn set_rates(&mut self, rates: BufferRates, now: Millis) {
@@ -118,7 +137,7 @@ impl SendBuffer {
 
     /// Whether further writes will fare as the last one did.
     pub(crate) fn is_steady(&self) -> bool {
-        self.is_expiring()
+        self.expires_after.is_some()
             || match self.writes.front() {
                 Some((oldest, _)) => {
                     self.rates.sent <= self.rates.offered

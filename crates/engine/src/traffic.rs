@@ -92,6 +92,13 @@ pub struct Load {
     pub producers: Option<Producers>,
 }
 
+impl Load {
+    /// Its producers, if they wait for a slow follower.
+    pub(crate) fn waiting_producers(&self) -> Option<Producers> {
+        self.producers.filter(|_| self.acks == Acks::All)
+    }
+}
+
 /// A member of the ISR that holds the producers of a partition below their rate.
 #[doc(hidden)]
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -102,6 +109,8 @@ pub struct Slowdown {
     pub rate: u64,
     pub offered: u64,
     pub limited_by: LimitedBy,
+    /// Whether the broker is the leader, and can't append any faster.
+    pub is_leader: bool,
     /// Whether every write reaches `delivery.timeout.ms`.
     pub is_expiring: bool,
 }
@@ -182,14 +191,15 @@ impl TrafficState {
                 rate: buffer.rates.sent,
                 offered: buffer.rates.offered,
                 limited_by: slowest.share.limited_by,
-                is_expiring: buffer.is_expiring(),
+                is_leader: slowest.is_leader,
+                is_expiring: buffer.expires_every_write(),
             })
         })
     }
 
     /// Whether every write to a partition waits in the buffer until it is too late for an ack.
     pub(crate) fn is_expiring(&self, partition: PartitionId) -> bool {
-        self.buffers.0.get(&partition).is_some_and(SendBuffer::is_expiring)
+        self.buffers.0.get(&partition).is_some_and(SendBuffer::expires_every_write)
     }
 
     /// Whether the writes of slowed producers will go on faring as the last ones did.
@@ -210,7 +220,7 @@ impl TrafficState {
     pub fn loads(&self) -> impl Iterator<Item = Load> {
         let buffered = self.buffers.0.iter().map(|(&partition, buffer)| Load {
             partition,
-            acks: Acks::All,
+            acks: buffer.acks,
             rate: buffer.rates.sent,
             record_size: buffer.record_size,
             interval: buffer.interval,

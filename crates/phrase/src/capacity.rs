@@ -125,13 +125,16 @@ pub fn bottleneck(locale: &Locale, copy: &CatchUp) -> String {
 /// Which member of the ISR slows down the producers, and what limits that member.
 #[must_use]
 pub fn slowdown(locale: &Locale, slowdown: &Slowdown) -> Sentence {
-    let Slowdown { broker, rate, offered, limited_by, is_expiring, .. } = *slowdown;
-    let what = if is_expiring {
-        text!(locale, SlowdownExpires { broker })
-    } else {
-        text!(locale, SlowdownStatus { broker, offered: &speed(offered), rate: &speed(rate) })
+    let Slowdown { broker, rate, offered, limited_by, is_leader, is_expiring, .. } = *slowdown;
+    let why = limited_rate(locale, limited_by, rate, 0);
+    let (offered, rate) = (&speed(offered), &speed(rate));
+    let what = match (is_leader, is_expiring) {
+        (true, true) => text!(locale, SaturationExpires { broker }),
+        (true, false) => text!(locale, SaturationStatus { broker, offered, rate }),
+        (false, true) => text!(locale, SlowdownExpires { broker }),
+        (false, false) => text!(locale, SlowdownStatus { broker, offered, rate }),
     };
-    Sentence { what, why: limited_rate(locale, limited_by, rate, 0) }
+    Sentence { what, why }
 }
 
 /// What has slowed down the producers.

@@ -187,6 +187,16 @@ fn slowed_producers_are_harm_and_the_status_names_the_follower() {
 }
 
 #[test]
+fn a_saturated_leader_is_named_instead_of_its_followers() {
+    let run = own_faults("disk-speed 0 1MB/s; traffic 2MB/s acks=1; wait 10min", "");
+    let summary = Assessment::of(&run).summary(En);
+    assert!(summary.contains("writes pile up at a saturated leader"), "{summary}");
+    let status = StatusLine::of_working(run.last()).what;
+    assert!(matches!(status, Status::Slowdown(slowdown) if slowdown.is_leader), "{status:?}");
+    assert_eq!(Assumption::of(&run), [Assumption::LargeBuffers]);
+}
+
+#[test]
 fn many_producers_are_assumed_only_where_a_few_would_slow_down() {
     for (traffic, is_assumed) in [
         ("1MB/s", true),

@@ -1,15 +1,20 @@
-//! How a slow follower slows down producers that use `acks=all`. Sizes are bytes, and rates are bytes per second.
+//! How brokers slow down producers. Sizes are bytes, and rates are bytes per second.
+//!
+//! Under any `acks`, a leader appends no more than its network and its disk can take. With `acks=all`, a slow follower also
+//! slows down the producers.
 //!
 //! A broker handles one request of a connection at a time (`SocketServer.processCompletedReceives`), so each producer has
 //! one unacknowledged batch in a partition's log. A follower has caught up when it reaches the log end of its previous fetch
 //! (`Replica.updateFetchStateOrThrow`). A follower that gets all those batches in two fetches therefore stays in the ISR.
+
+use std::collections::BTreeMap;
 
 use crate::bandwidth::{self, FetchSizes, Flow, LimitedBy, Resource, Resources, Share, bytes_in};
 use crate::lag::Millis;
 use crate::{BrokerId, PartitionId};
 
 /// The default of `buffer.memory`. Source: `ProducerConfig`.
-const BUFFER_MEMORY: u64 = 32 << 20;
+pub const BUFFER_MEMORY: u64 = 32 << 20;
 /// The end of a flow that is a client. No broker has this id.
 pub const CLIENTS: BrokerId = BrokerId(u8::MAX);
 
@@ -28,6 +33,9 @@ impl Producers {
     pub const BATCH_SIZE: u32 = 16_384;
     /// The default of `max.request.size`. A broker's default `message.max.bytes` allows no larger batch either.
     pub const BATCH_SIZE_MAX: u32 = 1 << 20;
+    /// What traffic without a number of producers stands for.
+    pub const MANY: Producers =
+        Producers { count: Producers::COUNT_MAX, batch_size: Producers::BATCH_SIZE };
 
     /// The most that awaits acknowledgement in a partition's log.
     #[must_use]
@@ -60,13 +68,14 @@ impl Producers {
     }
 }
 
-/// What producers want to write to a partition with `acks=all`.
+/// What producers want to write to a partition.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub struct Demand {
     pub partition: PartitionId,
     pub leader: BrokerId,
     pub rate: u64,
-    pub producers: Producers,
+    /// The producers, if they use `acks=all` and their number is known. Others don't wait for a follower.
+    pub producers: Option<Producers>,
 }
 
 /// The member of an ISR that sets the producers' rate.
@@ -74,6 +83,8 @@ pub struct Demand {
 pub struct SlowestReplica {
     pub broker: BrokerId,
     pub share: Share,
+    /// Whether the limit is the rate at which the leader can append, and not a follower's fetches.
+    pub is_leader: bool,
 }
 
 /// Everything that decides how fast producers can write.
@@ -81,18 +92,57 @@ pub struct SlowestReplica {
 pub struct Workload {
     pub demands: Vec<Demand>,
     pub flows: Vec<(PartitionId, Flow)>,
-    /// What the other producers leave.
+    /// What the producers that don't wait for a follower leave.
     pub resources: Resources,
+    /// The [`append_limit`] of each broker that has one.
+    pub append_limits: BTreeMap<BrokerId, Share>,
     pub sizes: FetchSizes,
     /// `replica.lag.time.max.ms`
     pub lag_time: Millis,
 }
 
 impl Workload {
-    /// The partitions whose producers get less than their demand. The slowest leave their unused shares to the others.
+    /// The partitions whose producers get less than their demand.
     #[must_use]
     pub fn limits(mut self) -> Vec<(PartitionId, SlowestReplica)> {
-        let mut open = std::mem::take(&mut self.demands);
+        let mut limits = self.limits_of_isrs();
+        for (&leader, &limit) in &self.append_limits {
+            self.limit_appends(leader, limit, &mut limits);
+        }
+        limits
+    }
+
+    /// Divides what a leader can append among its partitions. Those that need less than an equal share leave the rest to the others.
+    fn limit_appends(
+        &self,
+        leader: BrokerId,
+        mut left: Share,
+        limits: &mut Vec<(PartitionId, SlowestReplica)>,
+    ) {
+        let mut needs = Vec::new();
+        for demand in self.demands.iter().filter(|demand| demand.leader == leader) {
+            let limit = limits.iter().find(|(partition, _)| *partition == demand.partition);
+            let rate = limit.map_or(demand.rate, |(_, replica)| replica.share.rate);
+            let index = needs.partition_point(|(other, _)| *other <= rate);
+            needs.insert(index, (rate, demand.partition));
+        }
+        for (index, &(rate, partition)) in needs.iter().enumerate() {
+            let share = Share { rate: left.rate / (needs.len() - index) as u64, ..left };
+            left.rate -= rate.min(share.rate);
+            if share.rate < rate {
+                limits.retain(|(other, _)| *other != partition);
+                limits.push((partition, SlowestReplica { broker: leader, share, is_leader: true }));
+            }
+        }
+    }
+
+    /// The limits of the producers that wait for their ISR. The slowest leave their unused shares to the others.
+    fn limits_of_isrs(&mut self) -> Vec<(PartitionId, SlowestReplica)> {
+        let mut open = self.demands.clone();
+        open.retain(|demand| demand.producers.is_some());
+        if open.is_empty() {
+            return Vec::new();
+        }
         for demand in &open {
             self.flows.push((demand.partition, appends(demand)));
             self.set_rate(demand.partition, demand.rate);
@@ -134,9 +184,9 @@ impl Workload {
             .filter(|((id, flow), _)| *id == demand.partition && flow.is_in_sync);
         members
             .filter_map(|((_, flow), share)| {
-                let share = self.ack_rate(flow, *share, demand.producers, shares)?;
-                (share.rate < demand.rate)
-                    .then_some(SlowestReplica { broker: flow.follower, share })
+                let share = self.ack_rate(flow, *share, demand.producers?, shares)?;
+                let (broker, is_leader) = (flow.follower, flow.leader == CLIENTS);
+                (share.rate < demand.rate).then_some(SlowestReplica { broker, share, is_leader })
             })
             .min_by_key(|replica| replica.share.rate)
     }
@@ -183,6 +233,17 @@ impl Workload {
         });
         [share].into_iter().chain(by_distance).chain(by_copies).min_by_key(|limit| limit.rate)
     }
+}
+
+/// The most that a broker can append as a leader: every append arrives over its network, and is written to its disk.
+#[must_use]
+pub fn append_limit(broker: BrokerId, network: Option<u64>, disk: Option<u64>) -> Option<Share> {
+    [(network, Resource::Receiving), (disk, Resource::Disk)]
+        .into_iter()
+        .filter_map(|(speed, resource)| {
+            Some(Share { rate: speed?, limited_by: LimitedBy::Resource(broker, resource) })
+        })
+        .min_by_key(|limit| limit.rate)
 }
 
 fn fills_responses(share: &Share) -> bool {

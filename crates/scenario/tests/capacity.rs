@@ -4,6 +4,7 @@ mod additions;
 mod combinations;
 mod days;
 mod language;
+mod leaders;
 mod measured;
 mod producers;
 mod skipping;

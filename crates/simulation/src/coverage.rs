@@ -60,7 +60,7 @@ facts! {
         RetirementStarted, Drained,
         Finalized, InheritedMinIsrLowered, ClusterMinIsrSet,
         RemoteStorageStopped, RemoteStorageStarted, MirrorStopped, MirrorLinkCut, MirrorLinkHealed, ClusterStopped,
-        ClusterStarted, FailedOver, ProducersSlowed, ProducersCaughtUp;
+        ClusterStarted, FailedOver, ProducersSlowed, LeaderSaturated, ProducersCaughtUp;
 }
 
 /// What has been reached. Every kind of event that it counts has also been worded and drawn.

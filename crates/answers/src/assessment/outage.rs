@@ -134,13 +134,23 @@ pub enum WaitsFor {
     /// The open transaction has to end.
     Transaction,
     RemoteStorage,
+    /// A leader can't append the writes as fast as they come.
+    FasterLeader,
 }
 
 impl WaitsFor {
+    /// Whether the writes are too fast for a leader or its followers.
+    pub(crate) fn is_overload(self) -> bool {
+        matches!(self, WaitsFor::LowerWriteRate | WaitsFor::FasterLeader)
+    }
+
     /// `None` if writes work, or only wait for the producer's backoff.
     pub(super) fn of_writes(state: &Cluster, acks: Acks) -> Option<WaitsFor> {
         let traffic = state.traffic();
         // Writes then pile up, whatever happens at the moment when the run ends.
+        if traffic.slowdowns().any(|slowdown| slowdown.is_leader && slowdown.is_expiring) {
+            return Some(WaitsFor::FasterLeader);
+        }
         if traffic
             .loads()
             .any(|load| load.acks == Acks::All && state.outruns_minimum(load.partition))

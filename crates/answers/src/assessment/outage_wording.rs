@@ -1,6 +1,6 @@
 //! The length of an outage in words.
 
-use highwater_phrase::{Lang, assessment as words, consumers};
+use highwater_phrase::{Lang, assessment as words, capacity, consumers};
 use highwater_scenario::availability::OutageCause;
 
 use super::{OUTAGE_MS, Outages, WaitsFor, short_duration};
@@ -49,6 +49,7 @@ impl WaitsFor {
             WaitsFor::Follower => words::until_follower(lang),
             WaitsFor::LowerMinimum => words::until_lower_minimum(lang),
             WaitsFor::LowerWriteRate => words::until_lower_write_rate(lang),
+            WaitsFor::FasterLeader => capacity::until_faster_leader(lang),
             WaitsFor::Connection => words::until_connection(lang),
             WaitsFor::Coordinator => consumers::until_coordinator(lang),
             WaitsFor::Transaction => consumers::until_transaction(lang),

@@ -198,6 +198,11 @@ impl Assessment {
             {
                 capacity::writes_pile_up(lang)
             }
+            (Measure::WithoutWrites, _)
+                if self.writes.waits_for == Some(WaitsFor::FasterLeader) =>
+            {
+                capacity::writes_pile_up_at_leader(lang)
+            }
             (Measure::WithoutWrites, _) => {
                 words::writes_stop(lang, self.writes.extent(&time, lang))
             }

@@ -114,7 +114,7 @@ impl Direction<'_> {
             Measure::Lost => !both(&|run| run.lost_logs == LostLogs::All),
             // Under overload, these grow for as long as the runs are played.
             Measure::WithoutWrites | Measure::Rejected | Measure::Unknown => !both(&|run| {
-                run.writes.waits_for == Some(WaitsFor::LowerWriteRate)
+                run.writes.waits_for.is_some_and(WaitsFor::is_overload)
                     && run.harm(measure).is_some()
             }),
             // Consumers get no new records while none can be written either.

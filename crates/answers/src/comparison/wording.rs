@@ -10,7 +10,7 @@ use highwater_scenario::availability::OutageCause;
 use super::{Comparison, Length, NotComparable, Statement};
 use crate::assessment::{
     Details, Harm, Measure, OUTAGE_MS, ResultLine, SLOW_ACK_MS, Severity, Undecided, Unit,
-    WaitsFor, coarse_duration, short_duration, times_differ, wait_time,
+    coarse_duration, short_duration, times_differ, wait_time,
 };
 
 impl Comparison {
@@ -281,7 +281,7 @@ impl Comparison {
         match (old.waits_for, new.waits_for) {
             (None, Some(_)) => alone,
             (Some(_), Some(_)) => words::so_far(lang, alone, new_time, old_time),
-            (Some(WaitsFor::LowerWriteRate), None) => capacity::writes_keep_up(lang),
+            (Some(wait), None) if wait.is_overload() => capacity::writes_keep_up(lang),
             (Some(_), None) if is_of_writes => result::resume(lang),
             (Some(_), None) if new_total == 0 => alone,
             (Some(_), None) => words::reads_resume(lang),

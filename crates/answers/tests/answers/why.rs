@@ -56,6 +56,7 @@ fn is_a_deed(fact: &Fact) -> bool {
             | Fact::TimeSkipped { .. }
             | Fact::DiskFilled { .. }
             | Fact::ProducersSlowed { .. }
+            | Fact::LeaderSaturated { .. }
             | Fact::ProducersCaughtUp { .. }
             | Fact::MirrorStopped { .. }
             | Fact::MirrorLinkCut { .. }

@@ -30,8 +30,12 @@ impl Producer {
             if let Some(slowdown) =
                 traffic.slowdowns().find(|slowdown| slowdown.partition == partition)
             {
-                let Slowdown { broker, rate, offered, .. } = slowdown;
-                turn.fact(Fact::ProducersSlowed { partition, broker, rate, offered });
+                let Slowdown { broker, rate, offered, is_leader, .. } = slowdown;
+                turn.fact(if is_leader {
+                    Fact::LeaderSaturated { partition, broker, rate, offered }
+                } else {
+                    Fact::ProducersSlowed { partition, broker, rate, offered }
+                });
             }
             self.send_from_buffer(partition, turn);
         }
@@ -53,8 +57,9 @@ impl Producer {
         }
         let [offered, allowed] =
             [buffer.rates.offered, buffer.rates.sent].map(|rate| bytes_in(rate, buffer.interval));
-        // A follower that is still receiving earlier records must not fall behind by this one.
-        let arriving = turn.hosts.storage.0.arriving(partition);
+        // A follower for which the producers wait must not fall behind by this record.
+        let waits_for_leader = buffer.slowest.is_some_and(|slowest| slowest.is_leader);
+        let arriving = if waits_for_leader { 0 } else { turn.hosts.storage.0.arriving(partition) };
         let room = (buffer.record_size * 5 / 4).saturating_sub(arriving);
         let has_caught_up = !buffer.is_slowed()
             && match buffer.slowest {

@@ -44,7 +44,11 @@ impl Producer {
         (stream.bytes.0, stream.producers.0) = (bytes, producers);
         stream.spread.0 = partitioning.map(|it| Spread::new(it, settings.partition, known));
         (stream.is_running, stream.started_at, stream.written) = (true, turn.now, 0);
-        self.write_next(settings.partition, turn);
+    }
+
+    /// Writes the first record of the traffic that has just been started.
+    pub(crate) fn write_first(&mut self, partition: PartitionId, turn: &mut Turn<'_>) {
+        self.write_next(partition, turn);
         self.drain(turn);
     }
 

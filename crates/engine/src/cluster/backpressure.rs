@@ -1,15 +1,18 @@
-//! Sets the rates of producers that wait for a slow member of the ISR, by `highwater_protocol::backpressure`.
+//! Sets the rates of producers that a leader or a member of its ISR slows down, by `highwater_protocol::backpressure`.
 
 use std::rc::Rc;
 
-use highwater_protocol::backpressure::{Demand, SlowestReplica, Workload};
+use highwater_protocol::backpressure::{
+    BUFFER_MEMORY, Demand, Producers, SlowestReplica, Workload, append_limit,
+};
 use highwater_protocol::bandwidth::{Flow, LimitedBy, Resource, Share};
 use highwater_protocol::lag::Millis;
 use highwater_protocol::produce::Acks;
+use highwater_protocol::sorting::InsertAll;
 use highwater_protocol::{BrokerId, PartitionId};
 
 use super::Cluster;
-use crate::capacity::{Transfer, WriteLimits};
+use crate::capacity::{Limit, Transfer, WriteLimits};
 use crate::send_buffer::{BufferRates, SendBuffer};
 use crate::table::SmallMap;
 use crate::traffic::Load;
@@ -33,6 +36,13 @@ impl Cluster {
     #[must_use]
     pub fn assumes_many_producers(&self) -> bool {
         self.hosts.storage.0.assumes_many_producers.0
+    }
+
+    /// Whether traffic without a number of producers has buffered more than one producer can.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn assumes_large_buffers(&self) -> bool {
+        self.hosts.storage.0.assumes_large_buffers.0
     }
 
     pub(super) fn note_unnamed_producers(&mut self) {
@@ -74,12 +84,13 @@ impl Cluster {
             let slowed = rates
                 .iter()
                 .filter(|(other, sent)| *sent < other.rate && topic(other) == topic(load));
-            let buffer = buffers.get_or_insert_with(load.partition, SendBuffer::default);
-            let capacity = load.producers.map_or(buffer.rates.capacity, |producers| {
-                producers.buffer_memory() / slowed.count().max(1) as u64
-            });
+            let buffer = buffers.get_or_insert_with(load.partition, || SendBuffer::new(load.acks));
+            let memory = load.producers.unwrap_or(Producers::MANY).buffer_memory();
+            let capacity = memory / slowed.count().max(1) as u64;
             (buffer.producers, buffer.interval) = (load.producers, load.interval);
-            buffer.slowest = slowest;
+            (buffer.acks, buffer.slowest) = (load.acks, slowest);
+            self.hosts.storage.0.assumes_large_buffers.0 |=
+                load.producers.is_none() && sent < load.rate && buffer.bytes() > BUFFER_MEMORY;
             buffer.set_rates(BufferRates { offered: load.rate, sent, capacity }, self.now);
         }
     }
@@ -106,22 +117,25 @@ impl Cluster {
         Some(slowest)
     }
 
-    /// The offered load of each partition that has a buffer, or whose traffic names its producers and uses `acks=all`.
+    /// The offered load of each partition, unless no producer can be slowed.
     fn loads_that_can_wait(&self) -> Vec<Load> {
         let traffic = self.traffic();
         if traffic.buffers.0.is_empty()
-            && traffic.streams.values().all(|stream| stream.producers.0.is_none())
+            && traffic.offered_loads().all(|load| load.waiting_producers().is_none())
+            && !self.has_saturated_leader()
         {
             return Vec::new();
         }
         let mut loads = SmallMap::<PartitionId, Load>::new();
         for mut load in traffic.offered_loads() {
-            load.producers.take_if(|_| load.acks != Acks::All);
             if let Some(other) = loads.get(&load.partition) {
                 load.rate += other.rate;
                 load.interval = load.interval.max(other.interval);
                 load.producers =
                     load.producers.zip(other.producers).map(|(one, other)| one.with(other));
+                if load.acks == Acks::All {
+                    load.acks = other.acks;
+                }
             }
             loads.insert(load.partition, load);
         }
@@ -129,13 +143,25 @@ impl Cluster {
         for load in traffic.loads() {
             loads.get_or_insert_with(load.partition, || Load { rate: 0, ..load });
         }
-        loads
-            .values()
-            .filter(|load| {
-                load.producers.is_some() || traffic.buffers.0.contains_key(&load.partition)
-            })
-            .copied()
-            .collect()
+        loads.values().copied().collect()
+    }
+
+    /// Whether some leader is offered more than it can append.
+    pub(super) fn has_saturated_leader(&self) -> bool {
+        let loads = || self.traffic().offered_loads();
+        let total: u64 = loads().map(|load| load.rate).sum();
+        self.append_limits().filter(|(_, limit)| limit.rate < total).any(|(broker, limit)| {
+            let own = loads().filter(|load| self.appending_leader(load) == Some(broker));
+            limit.rate < own.map(|load| load.rate).sum()
+        })
+    }
+
+    fn append_limits(&self) -> impl Iterator<Item = (BrokerId, Share)> {
+        self.brokers.iter().filter_map(|broker| {
+            let [network, disk] = [Limit::NetworkSpeed, Limit::DiskSpeed]
+                .map(|limit| self.hosts.limit(broker.id, limit).map(|value| value.bytes));
+            Some((broker.id, append_limit(broker.id, network, disk)?))
+        })
     }
 
     /// The offered rate, or one that also clears the backlog at once. Rounding keeps that rate from changing with every write.
@@ -153,7 +179,7 @@ impl Cluster {
         match limits.slowest.get(&load.partition).map(|replica| replica.share.rate) {
             Some(limit) if limit < load.rate => usable(limit),
             Some(limit) => load.rate.max(usable(limit)),
-            None if has_demand || load.producers.is_none() => self.wanted_rate(load),
+            None if has_demand => self.wanted_rate(load),
             // An outage does not make producers faster.
             None => match self.traffic().buffers.0.get(&load.partition) {
                 Some(buffer) if load.rate == 0 || buffer.rates.sent < load.rate => {
@@ -168,11 +194,16 @@ impl Cluster {
     fn write_limits(&mut self, loads: &[Load]) -> Rc<WriteLimits> {
         let flows = Vec::from_iter(self.flows());
         let demands = Vec::from_iter(loads.iter().filter_map(|load| {
+            let producers = load.waiting_producers();
+            let leader = match producers {
+                Some(_) => self.replicating_leader(load, &flows)?,
+                None => self.appending_leader(load)?,
+            };
             Some(Demand {
                 partition: load.partition,
-                leader: self.replicating_leader(load, &flows)?,
+                leader,
                 rate: self.wanted_rate(load),
-                producers: load.producers?,
+                producers,
             })
         }));
         let workload = self.workload(demands, flows);
@@ -187,12 +218,14 @@ impl Cluster {
     }
 
     fn workload(&self, demands: Vec<Demand>, flows: Vec<(PartitionId, Flow)>) -> Workload {
-        let resources =
-            self.resources(|partition| demands.iter().all(|demand| demand.partition != partition));
+        let resources = self.resources(|partition| {
+            demands.iter().all(|demand| demand.partition != partition || demand.producers.is_none())
+        });
         Workload {
             demands,
             flows,
             resources,
+            append_limits: self.append_limits().insert_all(),
             sizes: self.deployment().brokers.fetch_sizes.0,
             lag_time: self.config.timings.replica_lag_time_max,
         }

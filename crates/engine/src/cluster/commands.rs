@@ -75,6 +75,12 @@ impl Cluster {
                 }
                 let (mut turn, nodes) = self.turn(Node::Producer);
                 nodes.producer.start_traffic(plan, &mut turn);
+                // The first record stands for a second of writes, which must also fit through the leader.
+                if self.has_saturated_leader() {
+                    self.limit_producers();
+                }
+                let (mut turn, nodes) = self.turn(Node::Producer);
+                nodes.producer.write_first(plan.traffic.partition, &mut turn);
             }
             Command::Finalize(level) => self.finalize(*level),
             Command::SetClusterMinIsr(value) => self.set_cluster_min_isr(*value),

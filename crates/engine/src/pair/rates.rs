@@ -172,7 +172,7 @@ impl PairTurn<'_> {
             partition,
             leader,
             rate,
-            producers: PRODUCER,
+            producers: Some(PRODUCER),
         });
         for (partition, limit) in self.target.external_write_limits(demands.collect()) {
             let task = self.maker.tasks.iter_mut().find(|task| task.partition == partition);

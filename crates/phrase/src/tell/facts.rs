@@ -197,6 +197,10 @@ impl Teller<'_> {
                 locale,
                 ProducersSlowed { broker, offered: &speed(*offered), rate: &speed(*rate) }
             ),
+            Fact::LeaderSaturated { broker, rate, offered, .. } => sentence!(
+                locale,
+                LeaderSaturated { broker, offered: &speed(*offered), rate: &speed(*rate) }
+            ),
             Fact::ProducersCaughtUp { .. } => sentence!(locale, ProducersCaughtUp),
             Fact::DiskFilled { broker, size: bytes, .. } => {
                 sentence!(locale, DiskFilled { broker, size: &size(*bytes) })

@@ -238,6 +238,7 @@ fn facts(page: &mut Page) {
         F::ClientSet { .. } => ClientLibrary::ALL.map(|value| F::ClientSet { value }),
         F::TimeSkipped { .. } => [F::TimeSkipped { time: 5_400_000 }],
         F::ProducersSlowed { .. } => [F::ProducersSlowed { partition: P, broker: b(1), rate: 500_000, offered: 1_000_000 }],
+        F::LeaderSaturated { .. } => [F::LeaderSaturated { partition: P, broker: b(1), rate: 500_000, offered: 1_000_000 }],
         F::ProducersCaughtUp { .. } => [F::ProducersCaughtUp { partition: P }],
         F::DiskFilled { .. } => [F::DiskFilled { broker: b(1), dir: 1, size: 1 << 40 }],
         F::LogRecoveryStarted { .. } => [F::LogRecoveryStarted { broker: b(1), bytes: 588_000_000, time: 2_100 }],

@@ -256,9 +256,9 @@ impl Said<'_> {
             },
             Fact::TimeSkipped { time } => super::sizes::could_skip(evidence, event, time)?,
             Fact::DiskFilled { broker, size, .. } => super::sizes::is_full(state, broker, size),
-            Fact::ProducersSlowed { .. } | Fact::ProducersCaughtUp { .. } => {
-                super::producers::fact_holds(state, &event.fact)
-            }
+            Fact::ProducersSlowed { .. }
+            | Fact::LeaderSaturated { .. }
+            | Fact::ProducersCaughtUp { .. } => super::producers::fact_holds(state, &event.fact),
             Fact::LogRecoveryStarted { broker, bytes, .. } => {
                 bytes <= state.hosts().disk_used(broker) && !state.broker(broker)?.is_up()
             }

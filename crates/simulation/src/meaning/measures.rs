@@ -152,6 +152,7 @@ impl<'a> Measured<'a> {
                 })
             }),
             WaitsFor::LowerWriteRate => sizes::is_overloaded(state),
+            WaitsFor::FasterLeader => super::producers::has_saturated_leader(state),
             WaitsFor::Connection => any(&|id| state.leader(id).is_some()),
             WaitsFor::Coordinator => state.groups().any(|group| {
                 let offsets = group.config().offsets;

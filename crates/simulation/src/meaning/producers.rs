@@ -1,6 +1,7 @@
 //! What is said about producers that slow down.
 
 use highwater_answers::assessment::Measure;
+use highwater_engine::capacity::Limit;
 use highwater_engine::traffic::Slowdown;
 use highwater_engine::{Fact, PartitionId};
 use highwater_protocol::BrokerId;
@@ -16,7 +17,11 @@ const WATCH_SECONDS: u64 = 10;
 pub(super) fn fact_holds(state: State<'_>, fact: &Fact) -> bool {
     match *fact {
         Fact::ProducersSlowed { partition, broker, rate, offered } => {
-            is_slowed(state, partition, broker, [rate, offered])
+            waits_for_isr(state, partition) && is_slowed(state, partition, broker, [rate, offered])
+        }
+        Fact::LeaderSaturated { partition, broker, rate, offered } => {
+            is_limited_leader(state, partition, broker)
+                && is_slowed(state, partition, broker, [rate, offered])
         }
         _ => {
             state.traffic().slowdowns().all(|slowdown| Some(slowdown.partition) != fact.partition())
@@ -25,9 +30,34 @@ pub(super) fn fact_holds(state: State<'_>, fact: &Fact) -> bool {
 }
 
 pub(super) fn status_holds(state: State<'_>, slowdown: &Slowdown) -> bool {
-    let Slowdown { partition, broker, rate, offered, is_expiring, .. } = *slowdown;
-    is_slowed(state, partition, broker, [rate, offered])
+    let Slowdown { partition, broker, rate, offered, is_leader, is_expiring, .. } = *slowdown;
+    let can_slow_down = if is_leader {
+        is_limited_leader(state, partition, broker)
+    } else {
+        waits_for_isr(state, partition)
+    };
+    can_slow_down
+        && is_slowed(state, partition, broker, [rate, offered])
         && (!is_expiring || state.traffic().shortfall().expired > 0)
+}
+
+/// Whether writes expire at a leader that has a speed limit.
+pub(super) fn has_saturated_leader(state: State<'_>) -> bool {
+    state.traffic().slowdowns().any(|slowdown| {
+        slowdown.is_expiring && is_limited_leader(state, slowdown.partition, slowdown.broker)
+    })
+}
+
+fn waits_for_isr(state: State<'_>, partition: PartitionId) -> bool {
+    let mut loads = state.traffic().offered_loads().filter(|load| load.partition == partition);
+    loads.all(|load| load.acks == Acks::All && load.producers.is_some())
+}
+
+fn is_limited_leader(state: State<'_>, partition: PartitionId, broker: BrokerId) -> bool {
+    let leader = state.producer().metadata.leader(partition).and_then(|known| known.leader);
+    let limits = [Limit::NetworkSpeed, Limit::DiskSpeed];
+    leader == Some(broker)
+        && limits.iter().any(|limit| state.hosts().limit(broker, *limit).is_some())
 }
 
 /// The producers' leader waits for the broker, and in a trial the producers send no more than the rate.
@@ -37,9 +67,7 @@ fn is_slowed(
     broker: BrokerId,
     [rate, offered]: [u64; 2],
 ) -> bool {
-    let loads = state.traffic().offered_loads().filter(|load| {
-        load.partition == partition && load.acks == Acks::All && load.producers.is_some()
-    });
+    let loads = state.traffic().offered_loads().filter(|load| load.partition == partition);
     let leader = state.producer().metadata.leader(partition).and_then(|known| known.leader);
     let leadership = leader.and_then(|id| state.replica(id, partition)?.leadership());
     let sent = |state: State<'_>| -> u64 {

@@ -325,6 +325,9 @@ fn writes_hold(evidence: &Evidence<'_>, tally: &Tally, result: WritesResult) -> 
         WritesResult::StillStopped(WaitsFor::LowerWriteRate) => {
             super::sizes::is_overloaded(State(evidence.run.last_clusters().active()))
         }
+        WritesResult::StillStopped(WaitsFor::FasterLeader) => {
+            super::producers::has_saturated_leader(State(evidence.run.last_clusters().active()))
+        }
         WritesResult::StillStopped(_) => {
             !is_steady || tally.ack_times.last().is_none_or(|at| at + IN_FLIGHT_MS < end)
         }

@@ -91,6 +91,7 @@ impl Side {
             WritesResult::UntilFailover(..OUTAGE_MS) => mirror::until_failover(lang),
             WritesResult::UntilFailover(ms) => mirror::until_failover_after(lang, time(ms)),
             WritesResult::StillStopped(WaitsFor::LowerWriteRate) => capacity::pile_up(lang),
+            WritesResult::StillStopped(WaitsFor::FasterLeader) => capacity::pile_up_at_leader(lang),
             WritesResult::Stopped(0) => String::new(),
             WritesResult::Paused(_) | WritesResult::Stopped(_) | WritesResult::StillStopped(_) => {
                 assessment::they_stop(lang, extent)
