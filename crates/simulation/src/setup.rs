@@ -150,7 +150,7 @@ impl Setup<'_> {
         self.sometimes(one_in, "min.insync.replicas", &[brokers.min(2)]);
         self.sometimes(6, "placement", &[1, 5, 17]);
         if self.families.contains(&Family::Sizes) {
-            self.sometimes(2, "network.speed", &["10MB/s", "50MB/s"]);
+            self.sometimes(2, "network.speed", &["500kB/s", "10MB/s", "50MB/s"]);
             self.sometimes(3, "disk.speed", &["20MB/s", "200MB/s"]);
             self.sometimes(2, "log.retention.check.interval.ms", &[3_000]);
         }
