@@ -121,6 +121,7 @@ export function useBrowser({ prefix = "/", headers, defaults } = {}) {
  * @param {boolean} [options.touch] a device with a touch screen
  * @param {boolean} [options.javaScript] off for readers who switched it off
  * @param {boolean} [options.started] whether to wait until the page has started
+ * @param {"load" | "domcontentloaded"} [options.waitUntil] the event that ends the navigation
  * @param {boolean} [options.held] time stands still on the page, and goes on by `page.clock.runFor` alone
  * @param {Function} [options.pool] where the page comes from; with `null` or `held`, it is a fresh profile
  * @param {boolean} [options.expectProblems] for tests of what goes wrong
@@ -143,7 +144,7 @@ export async function openPage(browser, url, options = {}) {
   const problems = watch(page, new URL(url).origin);
   await options.prepare?.(page);
   if (options.held) await hold(page);
-  await page.goto(address(url, options));
+  await page.goto(address(url, options), { waitUntil: options.waitUntil });
   if (started) await page.locator(STARTED).first().waitFor();
   if (options.held) await page.clock.pauseAt((await page.evaluate(() => Date.now())) + 2_000);
   return { page, problems, close };

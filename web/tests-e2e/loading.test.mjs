@@ -25,7 +25,8 @@ async function openDelayed(t, path, file = "**/*.wasm*") {
   let release;
   const released = new Promise((resolve) => (release = resolve));
   const prepare = (page) => page.context().route(file, (route) => released.then(() => route.continue()));
-  const { page } = await open(t, { path, prepare, started: false });
+  // A withheld script, such as the stored scenes, can delay the load event.
+  const { page } = await open(t, { path, prepare, started: false, waitUntil: "domcontentloaded" });
   return { page, release };
 }
 
