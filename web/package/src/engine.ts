@@ -11,7 +11,7 @@ import type { Picture, Problem, RenderOptions, Scenario, Settings, StressOptions
 
 /** The texts that a block can name. A site has no figures of the playground's failures. */
 export { scenarios as libraryFigures };
-export { checkControls } from "wasm:api";
+export { checkControls, cleanText } from "wasm:api";
 
 let isLoaded = false;
 

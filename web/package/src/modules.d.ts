@@ -11,6 +11,7 @@ declare module "wasm:api" {
   export function compareFailures(settings: string): string;
   export function stress(settings: string, options: { seed: number; incidents: number; mix: [string, number][]; maxFaults?: number }): string;
   export const Player: typeof import("wasm:player").Player;
+  export function cleanText(text: string): string;
   export function checkControls(names: string): void;
 
   export class ParsedScenario {

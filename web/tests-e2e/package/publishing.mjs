@@ -43,6 +43,18 @@ test("markdown writes a picture for each figure and side, overwrites nothing una
   assert.equal(Buffer.from(again["노트.md"]).toString().replace(/\n+/g, "\n"), `${exported}고침\n`.replace(/\n+/g, "\n"));
 });
 
+test("a scenario that was copied from a terminal gives the figure of the clean text", async () => {
+  const copied = GOOD.replace("produce", "\u001b[32mproduce\u001b[0m");
+  const { default: plugin } = await importInstalled("highwater/markdown-it");
+  const outputs = Object.entries({ clean: GOOD, copied }).map(([name, text]) => {
+    write(`${name}/a.md`, fence(text));
+    assert.equal(command("markdown", `${name}/a.md`).stderr, "");
+    command("html", `${name}/a.md`);
+    return [read(`${name}/a-with-pictures/images/a-1.gif`).toString("base64"), read(`${name}/a.html`).toString(), new MarkdownIt().use(plugin).render(fence(text))];
+  });
+  for (const [index, name] of ["markdown", "html", "plugin"].entries()) assert.ok(outputs[0][index] === outputs[1][index], name);
+});
+
 test("markdown writes nothing for a note with a failing figure", () => {
   write("실패.md", fence(FAILING));
   assert.equal(command("markdown", "실패.md").status, 1);

@@ -160,6 +160,12 @@ pub fn stress(settings: &str, options: JsValue) -> Result<String, JsError> {
     run().map(|it| report::pretty(&it)).map_err(|error| JsError::new(&error))
 }
 
+/// The text without what a copy from a terminal or a note adds to it. Its lines keep their numbers.
+#[wasm_bindgen(js_name = cleanText)]
+pub fn clean_text(text: &str) -> Result<String, JsError> {
+    Ok(encoding::decode(text.as_bytes())?)
+}
+
 /// Validates the value of a figure's `controls` attribute.
 #[wasm_bindgen(js_name = checkControls)]
 pub fn check_controls(names: &str) -> Result<(), JsError> {
@@ -178,8 +184,7 @@ pub struct ParsedScenario(Rc<Scenario>);
 impl ParsedScenario {
     /// Parses a scenario. Syntax errors are thrown as an array of `Problem`s.
     pub fn parse(text: &str) -> Result<ParsedScenario, JsValue> {
-        let text = encoding::decode(text.as_bytes()).map_err(JsError::from)?;
-        match Scenario::parse(&text) {
+        match Scenario::parse(&clean_text(text)?) {
             Ok(scenario) => Ok(ParsedScenario(Rc::new(scenario))),
             Err(errors) => Err(to_js(&errors.iter().map(Problem::from).collect::<Vec<_>>())?),
         }
