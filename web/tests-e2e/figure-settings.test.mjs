@@ -204,3 +204,14 @@ test("in a phone's frame, two runs scroll to the broker that the caption names",
   }).filter(Boolean));
   assert.ok(marks.some(({ scrolled }) => scrolled > 0) && marks.every(({ overflow }) => overflow <= 1), JSON.stringify(marks));
 });
+
+test("no button covers one of four controls, at any width", async (t) => {
+  const page = await openFigure(t, { text: `${HEADER}produce m\nwait 1s\n`, controls: "rf,min,unclean,acks" });
+  for (let width = 340; width <= 800; width += 10) {
+    await page.setViewportSize({ width, height: 700 });
+    const boxes = await page.locator(".with-controls > button, .controls > *").evaluateAll((parts) => parts.map((part) => part.getBoundingClientRect().toJSON()));
+    assert.equal(boxes.length, 6);
+    const overlap = (one, other) => one.left < other.right && other.left < one.right && one.top < other.bottom && other.top < one.bottom;
+    assert.ok(boxes.every((box, index) => !boxes.slice(0, index).some((other) => overlap(box, other))), `${width} px`);
+  }
+});
