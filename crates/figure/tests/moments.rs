@@ -111,3 +111,23 @@ fn the_last_leader_is_elected_uncleanly_while_another_replica_is_eligible() {
     let with_new_disk = format!("{broker_1_stays_eligible}\nreplace-disk 1\nstart 1");
     assert_eq!(election("", &with_new_disk), Some(ElectedFrom::LastKnownLeader));
 }
+
+#[test]
+fn a_leader_that_is_saturated_without_a_fault_has_a_result_that_names_its_network() {
+    let texts = ["1", "0"].map(|acks| {
+        let text = format!(
+            "scenario mine\ncluster brokers=3 kafka=4.4 network.speed=10MB/s\ntopic orders rf=1\n\
+            traffic 20MB/s acks={acks}\nwait 10min\n"
+        );
+        let figure = open(&text, Division::Moments);
+        let remarks = figure.warning(figure.result().unwrap().0, En).unwrap();
+        assert!(remarks.starts_with("The network of broker 0 slows down the writes."), "{remarks}");
+        captions(&figure).join("\n")
+    });
+    expect![[r#"
+        Brokers: 3. One replica, min.insync.replicas=1.
+        Records: nothing is lost. Writes: they pile up at a saturated leader; 3.6 GB of writes have an unknown result; writes slow down from 20 MB/s to 10 MB/s for 10 min; 3.6 GB expired.
+
+        Brokers: 3. One replica, min.insync.replicas=1.
+        Records: nothing is lost. Writes: a write can wait 120 s in the producer's buffer; writes slow down from 20 MB/s to 10 MB/s for 10 min; 3.6 GB expired."#]].assert_eq(&texts.join("\n\n"));
+}

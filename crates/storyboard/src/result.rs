@@ -275,5 +275,8 @@ fn start(runs: &[&Timeline], assessments: &[&Assessment]) -> Option<Option<Milli
     let has_delay = assessments
         .iter()
         .any(|run| run.outcome.without_writes == 0 && run.harm(Measure::LongestWait).is_some());
-    faults.map(|fault| Some(fault.saturating_sub(LEAD_MS))).min().or(has_delay.then_some(None))
+    // A broker can slow down the producers without one, too.
+    let has_slowdown = assessments.iter().any(|run| run.harm(Measure::WriteRateDrop).is_some());
+    let without_fault = (has_delay || has_slowdown).then_some(None);
+    faults.map(|fault| Some(fault.saturating_sub(LEAD_MS))).min().or(without_fault)
 }

@@ -4,6 +4,7 @@ use highwater_engine::capacity::Amount;
 use highwater_phrase::{
     Label, Lang, assessment as words, capacity, consumers, metadata, mirror, result, tradeoffs,
 };
+use highwater_protocol::produce::Acks;
 use highwater_scenario::availability::OutageCause;
 use highwater_scenario::outcome::LostLogs;
 
@@ -280,6 +281,9 @@ impl Assessment {
             ),
             (Measure::Expired, _) => capacity::bytes_expired(lang, capacity::size(number)),
             (Measure::NeverSent, _) => capacity::bytes_never_sent(lang, capacity::size(number)),
+            (Measure::AckTime, _) if self.setup.acks == Acks::None => {
+                capacity::waits_in_buffer(lang, figure)
+            }
             (Measure::AckTime, _) => words::ack_takes(lang, figure),
             _ => format!("{} {figure}", measure.label(lang)),
         }

@@ -2,6 +2,7 @@
 
 use highwater_answers::assessment::Measure;
 use highwater_answers::comparison::Difference;
+use highwater_engine::Fact;
 use highwater_protocol::produce::Acks;
 use highwater_scenario::Timeline;
 
@@ -79,6 +80,8 @@ pub(super) fn of_run(run: &Timeline, measure: Measure, scope: Scope) -> Option<D
         Subject::Outage => outage::of_run(run, measure, partition).or_else(|| {
             (measure == Measure::WithoutReads).then(|| group::waits::of_obstacle(run, partition))?
         }),
+        // The writes wait for the leader under any `acks`. A remark names what limits it.
+        Subject::AckTime if has_saturated_leader(run) => None,
         Subject::AckTime => Decision::of_ack(&first_write(run, scope)?),
         Subject::Storage => {
             let replicas = run.last().registration(partition)?.replicas.len();
@@ -161,4 +164,8 @@ fn across_racks([fast, slow]: &[Write<'_>; 2]) -> Option<[Decision; 2]> {
 
 fn first_write(run: &Timeline, scope: Scope) -> Option<Write<'_>> {
     Write::first(run, scope.partition, scope.from, is_append).map(|(write, _)| write)
+}
+
+fn has_saturated_leader(run: &Timeline) -> bool {
+    run.events().any(|event| matches!(event.fact, Fact::LeaderSaturated { .. }))
 }

@@ -82,6 +82,9 @@ impl Side {
         let text = match self.writes_result() {
             WritesResult::NotSimulated => metadata::not_simulated(lang),
             WritesResult::WentOn => words::went_on(lang),
+            WritesResult::Slowed(_) if run.setup.acks == Acks::None => {
+                run.describe(Measure::AckTime, lang)
+            }
             WritesResult::Slowed(ms) => words::slowed(lang, ack_latency(lang, ms)),
             WritesResult::Waited(_) if is_repeated => assessment::they_wait(lang, extent),
             WritesResult::Waited(ms) => words::waited(lang, time(ms)),
