@@ -6,6 +6,7 @@ mod measures;
 mod name;
 mod outage;
 mod outage_wording;
+mod producer;
 mod setup;
 mod value;
 mod waits;
@@ -29,6 +30,7 @@ use serde::{Deserialize, Serialize};
 use effects::Effects;
 pub use measures::{Harm, Measure, Role};
 pub use outage::{Outages, WaitsFor, outage_periods};
+pub use producer::Partitioning;
 pub use setup::{Setup, slider_position, target_position};
 pub(crate) use value::wait_time;
 pub use value::{Unit, Value, coarse_duration, short_duration, times_differ};
@@ -67,6 +69,8 @@ pub struct Assessment {
     pub(crate) ends_in_rebalance: bool,
     /// How many partitions were without writes; `None` if there is only one.
     stopped_partitions: Option<u32>,
+    /// How the traffic chooses among several partitions.
+    pub partitioning: Option<Partitioning>,
     /// Whether a leader that was alone in its ISR would acknowledge writes.
     pub writes_one_copy: bool,
     /// The records that the producer gave up, and that may have been written.
@@ -192,6 +196,7 @@ impl Assessment {
             stopped_partitions: user_partitions(active)
                 .nth(1)
                 .map(|_| outage::stopped_partitions(&periods)),
+            partitioning: Partitioning::of(active),
             writes_one_copy: outage::time(&periods, &|service| service.writes_one_copy)
                 >= least_time,
             timed_out: timed_out(source) + clusters.pair().map_or(0, |pair| timed_out(pair.target)),

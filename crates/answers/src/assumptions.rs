@@ -2,16 +2,18 @@
 
 use std::rc::Rc;
 
-use highwater_engine::{Cluster, Fact, PartitionId};
+use highwater_engine::{Cluster, Event, Fact, PartitionId};
 use highwater_phrase::{Lang, capacity, releases as words};
 use highwater_protocol::KafkaVersion;
+use highwater_protocol::buffer::REBOOTSTRAP_AFTER;
 use highwater_protocol::lag::Millis;
 use highwater_protocol::log_config::{LogSetting, Rejection};
 use highwater_protocol::retention::{DEFAULT_TIME, UNLIMITED_TIME};
+use highwater_protocol::transactions::ID_EXPIRATION;
 use highwater_protocol::version::Release;
 use highwater_scenario::Timeline;
 
-use crate::assessment::Measure;
+use crate::assessment::{Measure, short_duration};
 use crate::comparison::Comparison;
 
 /// The smallest part of a preload whose deletion is worth a remark.
@@ -33,6 +35,10 @@ pub enum Assumption {
     DirectoryReport(u32),
     /// Traffic without `producers` has buffered more than one producer can. A few producers would have blocked.
     LargeBuffers,
+    /// The producer has discarded its metadata because every broker was down. When Kafka's producer does so varies.
+    Rebootstrap,
+    /// A producer has begun a transaction after so long that Kafka would have removed its transactional id.
+    TransactionalIdKept,
 }
 
 impl Assumption {
@@ -45,7 +51,9 @@ impl Assumption {
             .chain(mirror_release(run))
             .chain(if_any_cluster(run, Cluster::assumes_many_producers, Assumption::ManyProducers))
             .chain(if_any_cluster(run, Cluster::assumes_large_buffers, Assumption::LargeBuffers))
+            .chain(if_any_cluster(run, Cluster::assumes_rebootstrap, Assumption::Rebootstrap))
             .chain(directory_report(run))
+            .chain(transactional_id_kept(run))
             .collect()
     }
 
@@ -69,7 +77,9 @@ impl Assumption {
             Assumption::MirrorRelease(_) => "mirror-release",
             Assumption::ManyProducers => "many-producers",
             Assumption::LargeBuffers => "large-buffers",
+            Assumption::Rebootstrap => "rebootstrap",
             Assumption::DirectoryReport(_) => "directory-report",
+            Assumption::TransactionalIdKept => "transactional-id-kept",
         }
     }
 
@@ -97,6 +107,10 @@ impl Assumption {
             Assumption::PreloadAge(topic) => words::assumes_new_preload(lang, &**topic),
             Assumption::ManyProducers => capacity::assumes_many_producers(lang),
             Assumption::LargeBuffers => capacity::assumes_large_buffers(lang),
+            Assumption::Rebootstrap => {
+                capacity::assumes_rebootstrap(lang, short_duration(lang, REBOOTSTRAP_AFTER))
+            }
+            Assumption::TransactionalIdKept => capacity::assumes_transactional_id(lang),
             Assumption::MirrorRelease(kafka) => {
                 words::assumes_mirror_release(lang, Release::MIRROR_MAKER.to_string(), *kafka)
             }
@@ -163,6 +177,24 @@ fn directory_report(run: &Timeline) -> Option<Assumption> {
         (is_empty && state.replaced_disks().contains(leader))
             .then(|| Assumption::DirectoryReport(state.node_ids().get(leader)))
     })
+}
+
+fn transactional_id_kept(run: &Timeline) -> Option<Assumption> {
+    if run.last().now() < ID_EXPIRATION {
+        return None;
+    }
+    let end_of = |name: &str| {
+        run.events().find(|event| {
+            matches!(&event.fact, Fact::TransactionEnded { transaction, .. } if **transaction == *name)
+        })
+    };
+    let is_too_late = |event: &Event| match &event.fact {
+        Fact::TransactionBegun { after, .. } => {
+            end_of(after).is_some_and(|end| end.at + ID_EXPIRATION <= event.at)
+        }
+        _ => false,
+    };
+    run.events().any(is_too_late).then_some(Assumption::TransactionalIdKept)
 }
 
 fn invalid_configs(run: &Timeline) -> Vec<Assumption> {

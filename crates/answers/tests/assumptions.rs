@@ -76,3 +76,15 @@ fn a_comparison_that_only_states_a_loss_does_not_depend_on_the_report() {
         assert_eq!(shown.iter().count(), count, "{before}: {shown:?}");
     }
 }
+
+#[test]
+fn a_transactional_id_is_assumed_to_outlast_a_week() {
+    for (wait, expected) in [("6d", ""), ("8d", "transactional-id-kept")] {
+        let script = format!(
+            "; produce a tx=t1; until acked a; commit t1; wait {wait}; begin t2 after t1; produce b tx=t2"
+        );
+        let cluster =
+            "2.8 transaction.state.log.replication.factor=1 transaction.state.log.min.isr=1";
+        assert_eq!(assumed(cluster, &script), expected, "{wait}");
+    }
+}

@@ -76,8 +76,9 @@ fn stopping_any_one_group_for_minutes_is_harm() {
 
 #[test]
 fn skipped_time_counts_only_for_a_reader_that_gets_nothing() {
-    let setup =
-        format!("{TOPIC};group t consumers=1 each=900ms;consume t from 0;traffic 1MB/s;wait 1h");
+    let setup = format!(
+        "{TOPIC};group t consumers=1 each=900ms;consume t from 0;traffic 1MB/s record.size=1MB;wait 1h"
+    );
     for mode in ["full", "basic"] {
         let run = Assessment::of(&play(&script(&setup), &format!("fast.forward={mode}")));
         assert_seconds(&run, Measure::LongestWait, 0);
@@ -380,7 +381,7 @@ fn an_event_that_the_outbox_sends_again_waits_from_its_first_send() {
 #[test]
 fn the_lag_shrinks_while_a_group_processes_skipped_time() {
     let run = assess(&format!(
-        "{TOPIC};group t consumers=1 each=500ms;traffic 1MB/s;wait 1min;stop g1 clean;wait 2h;start g1;wait 30min"
+        "{TOPIC};group t consumers=1 each=500ms;traffic 1MB/s record.size=1MB;wait 1min;stop g1 clean;wait 2h;start g1;wait 30min"
     ));
     // In half an hour, the group processes an hour of the 2.5 hours of writes.
     for measure in [Measure::Lag, Measure::Backlog] {

@@ -3,7 +3,7 @@
 use std::rc::Rc;
 
 use highwater_answers::assessment::{Assessment, Harm, Measure};
-use highwater_answers::{notices, remarks};
+use highwater_answers::remarks;
 use highwater_phrase::Lang;
 use highwater_scenario::model::Scenario;
 use highwater_scenario::{Settings, Timeline};
@@ -38,18 +38,16 @@ fn a_copy_that_gets_as_much_as_the_slowed_producers_never_ends() {
 
 #[test]
 fn a_run_that_is_too_long_says_what_to_change() {
-    let errors =
-        notices::errors(&play("brokers=1;topic t rf=1;traffic 100/s acks=0;wait 1h"), Lang::En);
-    assert!(
-        errors[0].contains("20,000 records") && errors[0].contains("traffic 5kB/s"),
-        "{errors:?}"
-    );
+    let mut run = play("brokers=1;topic t rf=1;traffic 100/s acks=0;wait 1s");
+    _ = run.advance(3_600_000);
+    let text = highwater_answers::exhaustion::explain(&run, Lang::En).expect("it is too long");
+    assert!(text.contains("20,000 records") && text.contains("record.size=1kB"), "{text}");
 }
 
 #[test]
 fn a_group_that_cannot_keep_up_with_a_load_is_harm() {
     let harms = ["2s", "200ms"].map(|each| {
-        let run = play(&format!("brokers=3;topic t rf=3;group consumers=1 each={each} max.poll.records=10;traffic 1MB/s;wait 5min"));
+        let run = play(&format!("brokers=3;topic t rf=3;group consumers=1 each={each} max.poll.records=10;traffic 1MB/s record.size=1MB;wait 5min"));
         Assessment::of(&run).harm(Measure::GroupFallsBehind)
     });
     assert_eq!(harms, [Some(Harm::Service), None]);

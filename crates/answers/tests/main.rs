@@ -6,6 +6,8 @@ mod commits;
 mod consumers;
 mod contrasts;
 mod delays;
+mod load;
+mod load_properties;
 mod long_runs;
 mod manual;
 mod skipping;

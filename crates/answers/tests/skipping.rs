@@ -6,6 +6,7 @@ use std::rc::Rc;
 use highwater_answers::assessment::{Assessment, Measure, Unit};
 use highwater_engine::capacity::FastForward;
 use highwater_engine::digest::StableHasher;
+use highwater_engine::traffic::RECORD_SIZE;
 use highwater_scenario::model::Scenario;
 use highwater_scenario::{ScriptEnd, Settings, Timeline};
 use rayon::prelude::*;
@@ -50,6 +51,12 @@ const FEATURES: &[&[(&str, &str)]] = &[
         ("end", "start 2"),
     ],
     &[("traffic", "producers=1"), ("start", "disk-speed 1 1MB/s"), ("end", "disk-speed 1 off")],
+    &[("group", "consumers=1"), ("start", "slow g1 1ms"), ("end", "slow g1 0ms")],
+    &[
+        ("traffic", "producers=1 keys=20"),
+        ("start", "set t min.insync.replicas=3;cut 0 1"),
+        ("end", "heal 0 1"),
+    ],
 ];
 
 fn script(features: [usize; 2], seed: u64) -> String {
@@ -109,7 +116,10 @@ fn tolerance(measure: Measure, unit: Unit, stepped: u64) -> u64 {
         }
         (Measure::MissingTime, _) if stepped > 2 * SEGMENT * 1_000 / RATE => SEGMENT * 1_000 / RATE,
         // Records that waited for an election are a second apart, so one more of them moves a percentile so far.
-        (Measure::AckP99, _) => 2_000,
+        (Measure::AckP99, _) => 2_000 + stepped / 50,
+        // The last call can end just before `max.block.ms`, or just after it.
+        (Measure::SendTimeouts, _) => 1,
+        (Measure::LagRecords, _) => 5 * RATE / u64::from(RECORD_SIZE) + stepped / 50,
         (_, Unit::Bytes) => 5 * RATE + stepped / 50,
         (_, Unit::Duration | Unit::Latency) => stepped / 50 + stepped.min(2_000),
         (_, Unit::Rate) => stepped / 50,
@@ -150,6 +160,10 @@ fn every_pair_of_features_has_the_same_assessment_without_skipping() {
     let seeds = std::env::var("SKIPPING_SEEDS").map_or(1, |count| count.parse().expect("a number"));
     let pairs =
         (0..FEATURES.len()).flat_map(|second| (0..second).map(move |first| [first, second]));
+    // No time is skipped while the buffer first fills, and a mirror's lag then falls only by whole records: see docs/mirror.md.
+    let has = |index: usize, text: &str| FEATURES[index].iter().any(|(_, own)| own.contains(text));
+    let pairs =
+        pairs.filter(|[first, second]| !(has(*first, "link.delay.ms") && has(*second, "keys")));
     let scripts =
         Vec::from_iter(pairs.flat_map(|pair| (0..seeds).map(move |seed| script(pair, seed))));
     let failures: Vec<String> = scripts

@@ -26,11 +26,11 @@ impl Cluster {
         let mut leaders = self.elected_leader(partition).into_iter().chain(known);
         let serving = leaders.find(|id| self.acknowledges(*id, partition, acks));
         // A backlog with sizes takes a while to drain, and is acknowledged meanwhile.
-        let is_draining =
-            self.has_sizes()
-                && self.producer.pending.iter().any(|(id, it)| {
+        let is_draining = self.has_sizes()
+            && (self.traffic().awaiting_leader.0.contains(&partition)
+                || self.producer.pending.iter().any(|(id, it)| {
                     it.to == serving && self.ledger.batch(*id).partition == partition
-                });
+                }));
         serving.is_some()
             && !(acks != Acks::None && self.traffic().is_expiring(partition))
             && self.producer.pending.iter().all(|(id, pending)| {

@@ -1,4 +1,4 @@
-//! How far consumers and MirrorMaker are behind: in bytes if the run has sizes, and otherwise in records. Read only.
+//! How far consumers and MirrorMaker are behind: in the unit in which the traffic is given. Read only.
 
 use highwater_protocol::group::progress::Distance;
 use highwater_protocol::{PartitionId, RecordId};
@@ -7,6 +7,8 @@ use crate::capacity::Amount;
 use crate::cluster::Cluster;
 use crate::group_status::GroupStatus;
 use crate::pair::{MirrorFate, Pair};
+use crate::reads::{Read, ReadLimit};
+use crate::wait_log::Subscriber;
 
 /// The acknowledged writes that the target lacks.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -70,11 +72,28 @@ impl Cluster {
         });
         Some(self.sum_lags(lags).unwrap_or(amount(self, 0, 0)))
     }
+
+    /// The lag of all groups in bytes, and in Kafka's records.
+    #[must_use]
+    pub fn lag_in_bytes_and_records(&self) -> (u64, u64) {
+        let (mut bytes, mut thousandths) = (0, 0);
+        for group in self.groups() {
+            for partition in group.partitions() {
+                for record in self.newest_committed(partition, group.lag(partition).unwrap_or(0)) {
+                    let left = group.bytes_left(record);
+                    bytes += left;
+                    thousandths += self.ledger().thousandths_of_records(record, left);
+                }
+            }
+        }
+        (bytes, (thousandths + 500) / 1_000)
+    }
 }
 
 #[doc(hidden)]
 impl GroupStatus<'_> {
-    /// A distance in records, with those of skipped time if it ends at the high watermark.
+    /// A distance in records, with those of skipped time if it ends at the high watermark. It counts Kafka's records if
+    /// the traffic is given in records.
     #[must_use]
     pub fn distance_with_skipped(self, partition: PartitionId, which: Distance) -> Option<i64> {
         let distance = self.progress(partition)?.distance(which)?;
@@ -83,6 +102,13 @@ impl GroupStatus<'_> {
         } else {
             0
         };
+        if let (1.., Some(size)) = (count, self.cluster.ledger().record_unit())
+            && self.cluster.has_sizes()
+        {
+            let records = self.cluster.newest_committed(partition, count);
+            let bytes: u64 = records.map(|record| self.bytes_left(record)).sum();
+            return Some(bytes.div_ceil(size).cast_signed());
+        }
         let skipped = self
             .cluster
             .newest_committed(partition, count)
@@ -101,22 +127,60 @@ impl GroupStatus<'_> {
         Some((count, records.map(|record| self.bytes_left(record)).sum()))
     }
 
-    /// The size of a record. Of one that stands for skipped time, the part that a member has processed is left out.
+    /// The retained bytes of a record that the group has yet to read.
     #[must_use]
     pub fn bytes_left(self, record: RecordId) -> u64 {
         let ledger = self.cluster.ledger();
-        let (size, count) = (ledger.retained_size(record), u64::from(ledger.records_in(record)));
-        if count <= 1 {
-            return size;
-        }
-        let left = self.members().find_map(|member| {
-            let task = member.work.iter().find(|task| task.record == record)?;
-            member.records_left(task, self.cluster.now)
+        let in_work =
+            self.members().flat_map(|member| &member.work).find(|task| task.record == record);
+        let polled = in_work.and_then(|task| task.part.0?.before).map(|before| before.bytes);
+        let read =
+            polled.unwrap_or_else(|| self.read_of(record).map_or(0, |read| read.progress(record)));
+        ledger.retained_size(record).min(ledger.size_of(record).saturating_sub(read))
+    }
+
+    /// The bytes that the group has processed of a record that it has not finished.
+    #[must_use]
+    pub fn processed_bytes(self, record: RecordId) -> u64 {
+        let abandoned = self.results().processed_parts.0.get(&record).copied().unwrap_or(0);
+        let read =
+            self.read_of(record).map(|read| read.progress(record).saturating_sub(read.missed));
+        abandoned.max(read.unwrap_or(0)).min(self.cluster.ledger.size_of(record))
+    }
+
+    /// The records with sizes that a consumer has polled or processed a part of, each with that consumer.
+    pub fn records_in_progress(self) -> impl Iterator<Item = (u8, RecordId)> {
+        let polled = self.members().flat_map(|member| {
+            let sized = member.work.iter().filter(|task| task.part.0.is_some());
+            sized.map(|task| (member.id.consumer, task.record))
         });
-        match left {
-            Some(left) if left < count => size.min(ledger.size_of(record) / count * left),
-            _ => size,
-        }
+        let reads = self.cluster.hosts.storage.0.reads.iter();
+        polled.chain(reads.filter_map(move |(&(subscriber, partition), read)| {
+            let is_own = subscriber == Subscriber::Group(self.index);
+            let record = read.next.filter(|record| is_own && self.processed_bytes(*record) > 0)?;
+            Some((self.owner_of(partition)?.id.consumer, record))
+        }))
+    }
+
+    /// The bytes that the group processes again, in addition to whole records.
+    #[must_use]
+    pub fn repeated_bytes(self) -> u64 {
+        self.results().repeated_bytes.0
+    }
+
+    /// Why the group does not keep up with a partition's records that have sizes.
+    #[must_use]
+    pub fn read_limit(self, partition: PartitionId) -> Option<ReadLimit> {
+        self.cluster.limited_read(Subscriber::Group(self.index), partition)?.limit
+    }
+
+    /// The read that is inside a record.
+    pub(crate) fn read_of(self, record: RecordId) -> Option<Read> {
+        let mut reads = self.cluster.hosts.storage.0.reads.iter();
+        let own = reads.find(|((subscriber, _), read)| {
+            *subscriber == Subscriber::Group(self.index) && read.next == Some(record)
+        });
+        own.map(|(_, read)| *read)
     }
 }
 
@@ -141,9 +205,10 @@ impl Pair<'_> {
 
 /// A run with sizes also gives zero in bytes, so that a label keeps its unit.
 fn amount(cluster: &Cluster, records: u32, bytes: u64) -> Amount {
-    if cluster.has_sizes() && records == 0 {
+    let unit = cluster.ledger().record_unit();
+    if cluster.has_sizes() && records == 0 && unit.is_none() {
         Amount::Bytes(bytes)
     } else {
-        Amount::of(records, bytes)
+        Amount::in_unit(records, bytes, unit)
     }
 }

@@ -12,8 +12,11 @@ use highwater_protocol::segments::TopicSizes;
 use highwater_protocol::{BrokerId, PartitionId, RecordId};
 
 use crate::clock::RunTime;
+use crate::cluster::ReadDemand;
 use crate::config::ClusterConfig;
+use crate::reads::Read;
 use crate::table::{Rare, SmallMap};
+use crate::wait_log::Subscriber;
 
 /// The highest write rate, in bytes per second.
 pub const WRITE_RATE_MAX: u64 = 10_000_000_000;
@@ -93,6 +96,13 @@ pub struct Capacity {
     /// longer than that of a data center, so it does not limit copies.
     pub is_delay_chosen: bool,
     pub fast_forward: FastForward,
+    /// Whether the consumers that run at the start have had the time to read the preloads, as in a user's running cluster.
+    pub has_read_preloads: Rare<bool>,
+    /// Whether slow traffic in records has sizes too, so that limits apply to it and its time can be skipped.
+    pub sizes_all_traffic: Rare<bool>,
+    /// Whether the script was too long for one run. Filling buffers are then skipped too. Other runs play them, because
+    /// released links count those steps.
+    pub is_long_run: Rare<bool>,
 }
 
 impl Capacity {
@@ -204,9 +214,15 @@ pub(crate) struct Storage {
     /// When in the run each log recovery begins and ends. One that is interrupted stays listed.
     pub(crate) recoveries: SmallMap<BrokerId, Range<RunTime>>,
     pub(crate) transfers: Vec<Transfer>,
+    /// What producers and consumers leave to the followers.
     pub(crate) resources: Resources,
+    pub(crate) reads: SmallMap<(Subscriber, PartitionId), Read>,
+    /// The reads that are under way.
+    pub(crate) read_demands: Vec<ReadDemand>,
     /// The rate at which each leader appends.
     pub(crate) appends: SmallMap<(BrokerId, PartitionId), u64>,
+    /// The leaders that would append traffic, even if the producer has yet to learn of them.
+    pub(crate) admitting_leaders: SmallMap<PartitionId, BrokerId>,
     /// The size of the records of each partition's traffic.
     pub(crate) record_sizes: SmallMap<PartitionId, u64>,
     /// What MirrorMaker writes to each partition.
@@ -226,9 +242,24 @@ pub(crate) struct Storage {
     pub(crate) assumes_many_producers: Rare<bool>,
     /// Whether such traffic, with any `acks`, has buffered more than one producer can.
     pub(crate) assumes_large_buffers: Rare<bool>,
+    /// Whether the producer has discarded its metadata after the assumed time.
+    pub(crate) assumes_rebootstrap: Rare<bool>,
 }
 
 impl Storage {
+    /// What a leader has left of its limit for a producer's backlog, while it keeps up as a follower.
+    pub(crate) fn rate_for_backlog(&self, leader: BrokerId, limit: u64) -> u64 {
+        let fetches = self
+            .transfers
+            .iter()
+            .filter(|copy| copy.flow.follower == leader && copy.flow.is_in_sync);
+        let fetched: u64 = fetches.map(|copy| copy.share.rate.min(copy.flow.write_rate)).sum();
+        let own = self.appends.iter().filter(|((broker, _), _)| *broker == leader);
+        // Appends that need all of the rest would never work off a backlog.
+        let steady: u64 = own.map(|(_, rate)| rate).sum();
+        limit.saturating_sub(fetched).max(steady * 5 / 4).clamp(1, limit.max(1))
+    }
+
     pub(crate) fn log(&self, broker: BrokerId, partition: PartitionId) -> LogBytes {
         self.logs.get(&(broker, partition)).copied().unwrap_or_default()
     }
@@ -281,5 +312,16 @@ impl Amount {
     #[must_use]
     pub fn of(records: u32, bytes: u64) -> Amount {
         if bytes > 0 { Amount::Bytes(bytes) } else { Amount::Records(records) }
+    }
+
+    /// The same, but bytes count as records of a size, if that is given and their number is not too large.
+    #[must_use]
+    pub fn in_unit(records: u32, bytes: u64, record_size: Option<u64>) -> Amount {
+        let count =
+            record_size.filter(|_| bytes > 0).map(|size| ((bytes + size / 2) / size).max(1));
+        match count.map(u32::try_from) {
+            Some(Ok(count)) => Amount::Records(count),
+            _ => Amount::of(records, bytes),
+        }
     }
 }

@@ -2,6 +2,7 @@
 
 mod accumulator;
 mod backpressure;
+mod blocking;
 #[doc(hidden)]
 pub mod errors;
 mod lifecycle;

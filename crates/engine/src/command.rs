@@ -210,7 +210,7 @@ pub enum Command {
     /// Write to the partitions of a topic, which is named by its first one, with a limit on the retries or without.
     #[doc(hidden)]
     StartTopicTraffic(Traffic, Partitioning, Option<u32>),
-    /// Write so many bytes per second. With a partitioning, they are spread evenly.
+    /// Write traffic whose simulated records each stand for a period of writes.
     #[doc(hidden)]
     StartSizedTraffic(TrafficPlan),
     /// Start a new broker, in this rack or the next in turn.
@@ -259,9 +259,9 @@ pub enum PairCommand {
 
 impl From<TrafficPlan> for Command {
     fn from(plan: TrafficPlan) -> Command {
-        let TrafficPlan { traffic, retries, partitioning, bytes, .. } = plan;
+        let TrafficPlan { traffic, retries, partitioning, .. } = plan;
         match (partitioning, retries) {
-            _ if bytes.is_some() => Command::StartSizedTraffic(plan),
+            _ if plan.needs_sizes() => Command::StartSizedTraffic(plan),
             (Some(partitioning), _) => Command::StartTopicTraffic(traffic, partitioning, retries),
             (None, Some(retries)) => Command::StartTrafficWithRetries(traffic, retries),
             (None, None) => Command::StartTraffic(traffic),
@@ -294,7 +294,14 @@ impl Command {
             Command::StartSizedTraffic(plan) => return Some(plan),
             _ => return None,
         };
-        Some(TrafficPlan { traffic, retries, partitioning, bytes: None, producers: None })
+        Some(TrafficPlan {
+            traffic,
+            retries,
+            partitioning,
+            bytes: None,
+            record_size: None,
+            producers: None,
+        })
     }
 
     /// What a release needs to have for it.

@@ -9,6 +9,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 
 use highwater_protocol::bandwidth::FetchSizes;
+use highwater_protocol::buffer::BufferSettings;
 use highwater_protocol::client_library::ClientLibrary;
 use highwater_protocol::compaction::CompactionLag;
 use highwater_protocol::control::RackId;
@@ -84,6 +85,9 @@ pub struct Deployment {
     /// The producer's timeouts that are set, and so take the place of a library's defaults.
     #[doc(hidden)]
     pub producer_timeouts: ProducerTimeouts,
+    /// When the producer's `send()` blocks.
+    #[doc(hidden)]
+    pub producer_buffer: Rare<BufferSettings>,
     /// Sizes and speeds.
     #[doc(hidden)]
     pub capacity: Rare<Capacity>,
@@ -199,6 +203,7 @@ impl Default for Deployment {
             tiering: Rare::default(),
             mirror: Rare::default(),
             producer_timeouts: ProducerTimeouts::default(),
+            producer_buffer: Rare::default(),
         }
     }
 }

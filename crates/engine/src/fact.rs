@@ -61,6 +61,8 @@ mod controller_disks;
 mod features;
 #[macro_use]
 mod saturation;
+#[macro_use]
+mod blocking;
 mod category;
 mod history;
 mod rule;
@@ -225,7 +227,7 @@ macro_rules! facts {
 }
 
 // The digests of released runs depend on this order, so a new fact goes last.
-clients!(replication control brokers promises quorum group voters producer hosts applications limits restored capacity tiers mirror backpressure controller_disks features saturation facts;);
+clients!(replication control brokers promises quorum group voters producer hosts applications limits restored capacity tiers mirror backpressure controller_disks features saturation blocking facts;);
 
 impl Fact {
     /// Whether its ids are those of controllers, which the brokers' `node.id` don't apply to.

@@ -246,7 +246,9 @@ impl<'a> GroupStatus<'a> {
         if self.has_applied(record) {
             self.results().missed_bytes.0.get(&(record, 1)).copied().unwrap_or(0)
         } else {
-            self.cluster.ledger.sizes.0.deleted(record)
+            let deleted = self.cluster.ledger.sizes.0.deleted(record);
+            let missed = self.read_of(record).map_or(0, |read| read.missed);
+            deleted.saturating_sub(self.processed_bytes(record)).max(missed)
         }
     }
 

@@ -2,6 +2,8 @@
 
 use std::rc::Rc;
 
+use highwater_protocol::backpressure::append_limit;
+use highwater_protocol::bandwidth::Share;
 use highwater_protocol::control::RackId;
 use highwater_protocol::lag::Millis;
 use highwater_protocol::log_dirs::{self, Dir};
@@ -160,6 +162,13 @@ impl Hosts {
                 .map(|&bytes| LimitValue { bytes, topic: None })
         };
         self.storage.0.limits.get(&(broker, limit)).copied().unwrap_or_else(initial)
+    }
+
+    /// The most that a broker can append, if its network or its disk has a speed.
+    pub(crate) fn append_limit(&self, broker: BrokerId) -> Option<Share> {
+        let [network, disk] = [Limit::NetworkSpeed, Limit::DiskSpeed]
+            .map(|limit| self.limit(broker, limit).map(|value| value.bytes));
+        append_limit(broker, network, disk)
     }
 
     /// Whether a broker has any replication quota.

@@ -29,6 +29,7 @@ use crate::wait_log::{Subscriber, WaitLog};
 
 pub use crate::ids::BatchId;
 use external::ExternalWrites;
+use measures::TrafficUnit;
 
 /// The most records that one batch may have.
 pub const BATCH_RECORDS_MAX: u32 = 1_000;
@@ -154,6 +155,8 @@ pub struct Ledger {
     /// The records that retention, compaction or an operator deleted from any replica, each with the offset that it had.
     deleted_records: Rare<BTreeSet<(RecordId, Offset)>>,
     pub(crate) sizes: Rare<Sizes>,
+    /// Of the traffic that was started so far.
+    traffic_unit: Rare<TrafficUnit>,
     pub(crate) clock: Rare<Clock>,
     pub(crate) external: Rare<ExternalWrites>,
     pub(crate) waits: Rare<SmallMap<Subscriber, WaitLog>>,

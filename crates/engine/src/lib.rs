@@ -108,6 +108,8 @@ mod quiet;
 pub mod quorum;
 #[doc(hidden)]
 pub mod read_obstacle;
+#[doc(hidden)]
+pub mod reads;
 pub mod reconcile;
 mod remote_storage;
 mod send_buffer;

@@ -39,6 +39,10 @@ pub struct Processing {
     pub(crate) done: SmallMap<RecordId, u32>,
     /// What retention had deleted of a record with a size before it was processed for the first time, the second, and so on.
     pub(crate) missed_bytes: Rare<SmallMap<(RecordId, u32), u64>>,
+    /// The bytes that were processed of a record with a size before the group moved elsewhere.
+    pub(crate) processed_parts: Rare<SmallMap<RecordId, u64>>,
+    /// The bytes from the middle of such records that are processed again.
+    pub(crate) repeated_bytes: Rare<u64>,
     /// Where the group began to read.
     pub(crate) began: SmallMap<PartitionId, Offset>,
     /// Records in the dead letter queue.

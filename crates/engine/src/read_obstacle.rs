@@ -91,7 +91,7 @@ impl Cluster {
 }
 
 impl Cluster {
-    /// Notes which subscribers get no records during the skip that ends now.
+    /// Notes which subscribers get no new records during the skip that ends now.
     pub(crate) fn note_stalled_subscribers(&mut self) {
         let mut stalled = Vec::new();
         for group in self.groups() {
@@ -100,14 +100,17 @@ impl Cluster {
                     !member.is_paused()
                         && self.obstacle_of_member(member, partition, None).is_none()
                 });
-                if !is_read {
+                if !is_read
+                    || self.limited_read(Subscriber::Group(group.index), partition).is_some()
+                {
                     stalled.push((Subscriber::Group(group.index), partition));
                 }
             }
         }
         if let Some(partition) = self.consumer().map(|consumer| consumer.partition)
             && let Some(fetcher) = self.consumer_of(partition)
-            && self.obstacle_of(fetcher, partition, None).is_some()
+            && (self.obstacle_of(fetcher, partition, None).is_some()
+                || self.limited_read(Subscriber::Consumer, partition).is_some())
         {
             stalled.push((Subscriber::Consumer, partition));
         }

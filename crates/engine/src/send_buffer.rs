@@ -3,17 +3,30 @@
 use std::collections::VecDeque;
 
 use highwater_protocol::backpressure::{Producers, SlowestReplica};
-use highwater_protocol::bandwidth::{LimitedBy, bytes_in};
+use highwater_protocol::bandwidth::{LimitedBy, bytes_in, time_for};
 use highwater_protocol::lag::Millis;
 use highwater_protocol::produce::Acks;
 
-/// What slowed producers have failed to write during a run.
+use crate::traffic::Block;
+
+/// One skip changes the wait in a buffer by at most this time and a quarter.
+const WAIT_STEP: Millis = 2_000;
+
+/// What slowed or blocked producers have failed to write during a run.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug, Default)]
 pub struct Shortfall {
     /// The bytes that reached `delivery.timeout.ms` in a buffer.
     pub expired: u64,
     /// The bytes that did not fit into a buffer, or were in it when the producer crashed.
     pub never_sent: u64,
+    /// The bytes for which `send()` reached `max.block.ms`.
+    pub timed_out: u64,
+    /// The records that those are.
+    pub timeouts: u64,
+    /// For how long `send()` was blocked.
+    pub blocked: Millis,
+    /// When and why it began to.
+    pub first_block: Option<Block>,
     /// The rate that all traffic achieved when it was furthest below the offered rate.
     pub achieved_rate: u64,
     /// The offered rate at that time.
@@ -24,6 +37,16 @@ pub struct Shortfall {
     pub time: Millis,
     /// The node time up to which `time` is counted.
     pub(crate) counted_until: Millis,
+    /// The same for `blocked`.
+    pub(crate) blocked_until: Millis,
+}
+
+impl Shortfall {
+    /// Adds a time in which `send()` blocks from now on, unless it blocks for another application too.
+    pub(crate) fn count_blocked(&mut self, now: Millis, time: Millis) {
+        self.blocked += (now + time).saturating_sub(self.blocked_until.max(now));
+        self.blocked_until = self.blocked_until.max(now + time);
+    }
 }
 
 /// How a buffer fills and drains.
@@ -33,8 +56,6 @@ pub(crate) struct BufferRates {
     pub(crate) offered: u64,
     /// The bytes per second that may leave.
     pub(crate) sent: u64,
-    /// The partition's part of `buffer.memory`.
-    pub(crate) capacity: u64,
 }
 
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
@@ -42,7 +63,11 @@ pub(crate) struct SendBuffer {
     pub(crate) producers: Option<Producers>,
     pub(crate) acks: Acks,
     pub(crate) slowest: Option<SlowestReplica>,
+    /// Whether the writes to the leader exceed what it can append, even if it fetched nothing.
+    pub(crate) saturates_leader: bool,
     pub(crate) rates: BufferRates,
+    /// The bytes per second that the application gets into the buffer, on average.
+    pub(crate) inflow: u64,
     /// The time between two records.
     pub(crate) interval: Millis,
     /// The size of the largest record that a follower may still be receiving.
@@ -65,7 +90,9 @@ impl SendBuffer {
             producers: None,
             acks,
             slowest: None,
+            saturates_leader: false,
             rates: BufferRates::default(),
+            inflow: 0,
             interval: 0,
             record_size: 0,
             next_at: None,
@@ -97,19 +124,24 @@ impl SendBuffer {
             self.record_size.max(bytes_in(rates.offered.max(rates.sent), self.interval));
     }
 
-    /// Accepts as much of a write as fits once the next record has left.
-    pub(crate) fn write(&mut self, bytes: u64, now: Millis, shortfall: &mut Shortfall) {
-        let room = self.rates.capacity + bytes_in(self.rates.sent, self.interval);
-        let accepted = bytes.min(room.saturating_sub(self.bytes()));
-        self.writes.extend((accepted > 0).then_some((now, accepted)));
-        shortfall.never_sent += bytes - accepted;
+    /// The bytes per second that leave. A slowed partition can get less than it would take, because another one is slower.
+    pub(crate) fn send_rate(&self) -> u64 {
+        if self.is_slowed() && self.bytes() <= self.record_size {
+            self.rates.sent.min(self.inflow)
+        } else {
+            self.rates.sent
+        }
+    }
+
+    pub(crate) fn write(&mut self, bytes: u64, now: Millis) {
+        self.writes.push_back((now, bytes));
     }
 
     /// Drops the writes that have reached the delivery timeout. Source: `RecordAccumulator.expiredBatches`.
     pub(crate) fn expire(&mut self, timeout: Millis, now: Millis, shortfall: &mut Shortfall) {
         let count = self.writes.partition_point(|(at, _)| at + timeout <= now);
         shortfall.expired += self.writes.drain(..count).map(|(_, bytes)| bytes).sum::<u64>();
-        let lasts = self.is_slowed() && bytes_in(self.rates.sent, timeout) < self.rates.capacity;
+        let lasts = self.is_slowed() && self.rates.sent < self.inflow;
         self.expires_after =
             (lasts && (count > 0 || self.expires_after == Some(timeout))).then_some(timeout);
     }
@@ -137,23 +169,46 @@ impl SendBuffer {
 
     /// Whether further writes will fare as the last one did.
     pub(crate) fn is_steady(&self) -> bool {
+        let BufferRates { offered, sent } = self.rates;
         self.expires_after.is_some()
             || match self.writes.front() {
                 Some((oldest, _)) => {
-                    self.rates.sent <= self.rates.offered
+                    sent <= offered
+                        && self.inflow <= sent
                         && self.changed_at + self.interval < *oldest
                 }
-                None => self.rates.sent == self.rates.offered,
+                None => sent == offered || self.is_slowed() && self.inflow <= sent,
             }
     }
 
-    /// Counts the writes of a skipped time that a steady buffer does not send.
-    pub(crate) fn skip(&self, time: Millis, shortfall: &mut Shortfall) {
-        let BufferRates { offered, sent, capacity } = self.rates;
-        let accepted = self
-            .expires_after
-            .map_or(sent, |timeout| offered.min(capacity * 1_000 / timeout.max(1)));
-        shortfall.expired += bytes_in(accepted.saturating_sub(sent), time);
-        shortfall.never_sent += bytes_in(offered.saturating_sub(accepted), time);
+    /// For how long the buffer fills or drains before its wait has changed noticeably, or it has filled this `room`.
+    /// The nodes' clock has no times before 0, so the wait can't be longer than `now` either.
+    pub(crate) fn time_of_steady_change(&self, room: u64, timeout: Millis, now: Millis) -> Millis {
+        let (bytes, sent) = (self.bytes(), self.rates.sent);
+        let step = bytes / 4 + bytes_in(self.inflow, WAIT_STEP);
+        let time = if self.inflow > sent {
+            let most = bytes_in(self.inflow, timeout.min(now).saturating_sub(self.interval));
+            time_for(step.min(room).min(most.saturating_sub(bytes)), self.inflow - sent)
+        } else {
+            time_for(step.min(bytes.saturating_sub(2 * self.record_size)), sent - self.inflow)
+        };
+        time.filter(|_| self.inflow > 0).unwrap_or(0)
+    }
+
+    /// Counts the writes that expire in a skipped time, or adds those that stay in the buffer.
+    pub(crate) fn skip(&mut self, time: Millis, now: Millis, shortfall: &mut Shortfall) {
+        let [written, sent] = [self.inflow, self.rates.sent].map(|rate| bytes_in(rate, time));
+        if self.expires_after.is_some() {
+            shortfall.expired += written.saturating_sub(sent);
+        } else if !self.is_steady() {
+            let mut left = (self.bytes() + written).saturating_sub(sent);
+            let mut written_at = self.writes.back().map_or(now, |(at, _)| *at);
+            self.writes.clear();
+            while left > 0 {
+                let bytes = left.min(bytes_in(self.inflow, self.interval).max(1));
+                self.writes.push_front((written_at, bytes));
+                (left, written_at) = (left - bytes, written_at.saturating_sub(self.interval));
+            }
+        }
     }
 }

@@ -10,6 +10,7 @@ use highwater_protocol::segments::Span;
 
 use crate::capacity::LogBytes;
 use crate::clock::RunTime;
+use crate::traffic::RECORD_SIZE;
 
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug, Default)]
 struct RecordSize {
@@ -24,6 +25,8 @@ struct RecordSize {
     original: u64,
     /// The time of writes that this size stands for.
     interval: Millis,
+    /// The size of each of Kafka's records in it.
+    record_bytes: u64,
 }
 
 impl RecordSize {
@@ -72,13 +75,37 @@ impl Sizes {
         self.0.resize(first.0 as usize, RecordSize::default());
         self.0.extend((0..count).map(|index| {
             let (bytes, written) = ((bytes + index) / count, (time(index), time(index + 1)));
-            RecordSize { bytes, written, deleted: 0, weight: bytes, original: bytes, interval: 0 }
+            let record_bytes = RECORD_SIZE.into();
+            RecordSize {
+                bytes,
+                written,
+                deleted: 0,
+                weight: bytes,
+                original: bytes,
+                interval: 0,
+                record_bytes,
+            }
         }));
     }
 
-    /// Notes how often a load wrote the records of the newest batch.
-    pub(crate) fn note_interval(&mut self, first: RecordId, interval: Millis) {
-        self.0[first.0 as usize..].iter_mut().for_each(|size| size.interval = interval);
+    /// Notes how often a load wrote the records of the newest batch, and how large Kafka's records in them are.
+    pub(crate) fn note_load(&mut self, first: RecordId, interval: Millis, record_bytes: u64) {
+        for size in &mut self.0[first.0 as usize..] {
+            (size.interval, size.record_bytes) = (interval, record_bytes);
+        }
+    }
+
+    /// The size of each of Kafka's records in a record.
+    pub(crate) fn record_bytes(&self, record: Option<RecordId>) -> u64 {
+        let size =
+            record.and_then(|record| self.0.get(record.0 as usize)).filter(|size| size.bytes > 0);
+        size.map_or(RECORD_SIZE.into(), |size| size.record_bytes)
+    }
+
+    /// When the byte after so many of a record was written.
+    pub(crate) fn time_of(&self, record: RecordId, bytes: u64) -> Option<RunTime> {
+        let size = self.0.get(record.0 as usize)?;
+        Some(size.time_of(bytes.max(size.deleted).min(size.bytes)))
     }
 
     pub(crate) fn time_to_write(&self, record: RecordId, bytes: u64) -> Millis {
@@ -91,6 +118,7 @@ impl Sizes {
         let size = source.0[record.0 as usize];
         self.push(copy, 1, source.retained(record), size.time_of(size.deleted)..size.written.1);
         self.0[copy.0 as usize].original = size.original;
+        self.0[copy.0 as usize].record_bytes = size.record_bytes;
     }
 
     /// The bytes that skipped time has added to a record.

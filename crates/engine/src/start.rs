@@ -121,6 +121,10 @@ impl Cluster {
         cluster.park_fetches();
         cluster.seat_voters();
         cluster.seat_group();
+        // The group's first fetches are on their way, and are limited like later ones.
+        if cluster.has_sizes() && !cluster.members().is_empty() {
+            cluster.share_bandwidth();
+        }
         Ok(cluster)
     }
 

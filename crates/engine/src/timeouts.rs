@@ -93,9 +93,11 @@ impl Cluster {
             Timeout::Request => all.extend(self.oldest_request().map(|(elapsed, limit)| {
                 running("request.timeout.ms", limit)((Node::Producer, elapsed))
             })),
-            Timeout::Delivery => all.extend(self.oldest_delivery().map(|(elapsed, limit)| {
-                running("delivery.timeout.ms", limit)((Node::Producer, elapsed))
-            })),
+            Timeout::Delivery => {
+                all.extend(self.oldest_delivery().map(|(setting, (elapsed, limit))| {
+                    running(setting, limit)((Node::Producer, elapsed))
+                }));
+            }
         }
         all
     }
@@ -189,10 +191,15 @@ impl Cluster {
         self.unusual_wait(due, self.request_timeout_of(batch)?)
     }
 
-    /// The same for the oldest batch with all its retries.
-    fn oldest_delivery(&self) -> Option<(Millis, Millis)> {
+    /// The same for the oldest batch with all its retries, with the setting that limits it.
+    fn oldest_delivery(&self) -> Option<(&'static str, (Millis, Millis))> {
         let (batch, pending) = self.producer.pending.iter().next()?;
-        self.unusual_wait(pending.deadline, self.delivery_timeout_of(*batch)?)
+        let (setting, limit) = if self.producer.is_blocked(*batch) {
+            ("max.block.ms", self.deployment().producer_buffer.0.max_block())
+        } else {
+            ("delivery.timeout.ms", self.delivery_timeout_of(*batch)?)
+        };
+        Some((setting, self.unusual_wait(pending.deadline, limit)?))
     }
 
     fn unusual_wait(&self, due: Millis, limit: Millis) -> Option<(Millis, Millis)> {

@@ -1,5 +1,8 @@
 //! Steady traffic: an application that writes records at a fixed rate. State only; `client/traffic.rs` sends.
 
+mod blocking;
+mod source;
+
 #[doc(hidden)]
 pub use highwater_protocol::backpressure::Producers;
 use highwater_protocol::bandwidth::LimitedBy;
@@ -9,13 +12,23 @@ use highwater_protocol::partitioner::partition_of_key;
 use highwater_protocol::produce::Acks;
 use highwater_protocol::{BrokerId, PartitionId};
 
+use crate::ids::BatchId;
 use crate::send_buffer::SendBuffer;
 #[doc(hidden)]
 pub use crate::send_buffer::Shortfall;
-use crate::table::{Rare, SmallMap};
+use crate::table::{Rare, SmallMap, SmallSet};
+#[doc(hidden)]
+pub use blocking::{Block, BlockCause, BufferUse};
+pub(crate) use source::{Conditions, Congestion, PartitionQueue, Source};
 
-/// The highest rate, in records per second.
+/// The highest rate at which each record is simulated, in records per second.
 pub const RATE_MAX: u32 = 100;
+/// The highest rate, in records per second.
+#[doc(hidden)]
+pub const RECORD_RATE_MAX: u32 = 1_000_000;
+/// The size of a record, unless the traffic states one.
+#[doc(hidden)]
+pub const RECORD_SIZE: u32 = 1_000;
 
 /// What the names of its batches begin with. No scenario can give a record such a name.
 pub(crate) const NAME_PREFIX: char = '#';
@@ -25,7 +38,7 @@ pub(crate) const NAME_PREFIX: char = '#';
 pub struct Traffic {
     /// Where to.
     pub partition: PartitionId,
-    /// Records per second, from 1 to [`RATE_MAX`].
+    /// Records per second, from 1 to a million.
     pub rate: u32,
     /// What the producer waits for.
     pub acks: Acks,
@@ -35,7 +48,7 @@ pub struct Traffic {
 #[doc(hidden)]
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub enum Partitioning {
-    /// The partitions in turn.
+    /// The records have no keys. They use the partitions in turn, as far as those take writes.
     RoundRobin,
     /// By the hash of a key. The records have the keys `key-1` up to this number in turn.
     Keys(u32),
@@ -43,7 +56,7 @@ pub enum Partitioning {
 
 impl Partitioning {
     /// The most keys.
-    pub const KEYS_MAX: u32 = 100;
+    pub const KEYS_MAX: u32 = 10_000;
 
     /// The key of the record with this index.
     #[must_use]
@@ -74,11 +87,37 @@ pub struct TrafficPlan {
     pub partitioning: Option<Partitioning>,
     /// The bytes per second, in place of the rate in records.
     pub bytes: Option<u64>,
-    /// Who writes those bytes. `None` stands for so many producers that they keep their rate.
+    /// The size of each record, if it is stated.
+    pub record_size: Option<u32>,
+    /// Who writes the records. `None` stands for so many producers that they keep their rate.
     pub producers: Option<Producers>,
 }
 
-/// The traffic in bytes that reaches one partition.
+impl TrafficPlan {
+    /// The bytes of each record. Traffic has at least one record a second.
+    #[must_use]
+    pub fn record_bytes(&self) -> u64 {
+        let default = self.bytes.unwrap_or(u64::MAX).min(RECORD_SIZE.into());
+        self.record_size.map_or(default, u64::from)
+    }
+
+    /// The bytes per second.
+    #[must_use]
+    pub fn byte_rate(&self) -> u64 {
+        self.bytes.unwrap_or_else(|| u64::from(self.traffic.rate) * self.record_bytes())
+    }
+
+    /// Whether the traffic needs sizes in any run. Otherwise a short run simulates each of its records.
+    #[must_use]
+    pub fn needs_sizes(&self) -> bool {
+        self.bytes.is_some()
+            || self.record_size.is_some()
+            || self.producers.is_some()
+            || self.traffic.rate > RATE_MAX
+    }
+}
+
+/// The traffic with sizes that reaches one partition.
 #[doc(hidden)]
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct Load {
@@ -86,8 +125,11 @@ pub struct Load {
     pub acks: Acks,
     /// Bytes per second.
     pub rate: u64,
+    /// The bytes per second that the application gets into the buffer, on average.
+    pub(crate) accepted: u64,
+    /// The size of a simulated record.
     pub record_size: u64,
-    /// The time between two records.
+    /// The time between two simulated records.
     pub(crate) interval: Millis,
     pub producers: Option<Producers>,
 }
@@ -118,7 +160,9 @@ pub struct Slowdown {
 /// The traffic of a run.
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
 pub struct TrafficState {
-    pub(crate) streams: SmallMap<PartitionId, Stream>,
+    /// Each `traffic` statement is an application of its own, and is found by its first partition.
+    pub(crate) sources: SmallMap<PartitionId, Source>,
+    pub(crate) open_batches: SmallMap<PartitionId, OpenBatch>,
     /// How many batches of the ledger are traffic.
     pub batches: u32,
     /// How many records those have.
@@ -130,14 +174,21 @@ pub struct TrafficState {
     /// A partition has a buffer from when its producers slow down until they have caught up.
     pub(crate) buffers: Rare<SmallMap<PartitionId, SendBuffer>>,
     pub(crate) shortfall: Rare<Shortfall>,
+    /// The bytes without keys that went to partitions that took no writes, and what equal shares would have been.
+    pub(crate) stalled_shares: Rare<(u64, u64)>,
+    /// Until when the network or the disk of each leader is busy with the batches that it was sent.
+    pub(crate) busy_until: Rare<SmallMap<BrokerId, Millis>>,
+    /// The last of those batches in each partition.
+    pub(crate) last_reserved: Rare<SmallMap<PartitionId, (BrokerId, BatchId)>>,
+    /// The partitions whose next batch waits for its leader.
+    pub(crate) awaiting_leader: Rare<SmallSet<PartitionId>>,
 }
 
 impl TrafficState {
     /// The traffic that has been started and not stopped. That to a topic is listed for each partition that it reaches.
     pub fn running(&self) -> impl Iterator<Item = Traffic> {
-        let running = self.streams.values().filter(|stream| stream.is_running);
-        running.flat_map(|stream| {
-            stream.reached().iter().map(|id| Traffic { partition: *id, ..stream.settings })
+        self.running_sources().flat_map(|source| {
+            source.partitions().map(|partition| Traffic { partition, ..source.plan.traffic })
         })
     }
 
@@ -145,21 +196,38 @@ impl TrafficState {
     #[doc(hidden)]
     #[must_use]
     pub fn plan(&self, partition: PartitionId) -> Option<TrafficPlan> {
-        let stream = self.streams.get(&partition)?;
-        let partitioning = stream.spread.0.as_ref().map(|spread| spread.partitioning);
-        Some(TrafficPlan {
-            traffic: stream.settings,
-            retries: stream.retries,
-            partitioning,
-            bytes: stream.bytes.0,
-            producers: stream.producers.0,
-        })
+        Some(self.sources.get(&partition)?.plan)
+    }
+
+    /// The settings of all traffic that was started, even if it has stopped.
+    #[doc(hidden)]
+    pub fn plans(&self) -> impl Iterator<Item = TrafficPlan> {
+        self.sources.values().map(|source| source.plan)
+    }
+
+    /// Whether the producer has sent most records without keys elsewhere while a partition took no writes.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn has_avoided_partition(&self) -> bool {
+        let (actual, equal) = self.stalled_shares.0;
+        2 * actual < equal
+    }
+
+    /// Whether some running traffic is simulated record by record.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn has_single_records(&self) -> bool {
+        self.running_sources().any(|source| !source.has_sizes)
+    }
+
+    pub(crate) fn running_sources(&self) -> impl Iterator<Item = &Source> {
+        self.sources.values().filter(|source| source.is_running)
     }
 
     /// How many records wait in the producer's buffer, and are not in the ledger yet.
     #[must_use]
     pub fn buffered(&self) -> u32 {
-        self.streams.values().map(|stream| stream.buffered).sum()
+        self.open_batches.values().map(|batch| batch.count).sum()
     }
 
     /// The size of those records, and of what slowed producers hold.
@@ -167,7 +235,7 @@ impl TrafficState {
     #[must_use]
     pub fn buffered_bytes(&self) -> u64 {
         let held = self.buffers.0.values().map(SendBuffer::bytes);
-        self.streams.values().map(|stream| stream.buffered_bytes.0).chain(held).sum()
+        self.open_batches.values().map(|batch| batch.bytes).chain(held).sum()
     }
 
     /// A brief slowdown that is over and that the buffers have absorbed leaves no shortfall. It has only delayed some acks.
@@ -175,9 +243,10 @@ impl TrafficState {
     #[must_use]
     pub fn shortfall(&self) -> Shortfall {
         const BRIEF_MS: Millis = 5_000;
-        let Shortfall { time, expired, never_sent, .. } = self.shortfall.0;
-        let is_absorbed =
-            time <= BRIEF_MS && expired + never_sent == 0 && self.slowdowns().next().is_none();
+        let Shortfall { time, expired, never_sent, timed_out, .. } = self.shortfall.0;
+        let is_absorbed = time <= BRIEF_MS
+            && expired + never_sent + timed_out == 0
+            && self.slowdowns().next().is_none();
         if is_absorbed { Shortfall::default() } else { self.shortfall.0 }
     }
 
@@ -191,7 +260,7 @@ impl TrafficState {
                 rate: buffer.rates.sent,
                 offered: buffer.rates.offered,
                 limited_by: slowest.share.limited_by,
-                is_leader: slowest.is_leader,
+                is_leader: buffer.saturates_leader,
                 is_expiring: buffer.expires_every_write(),
             })
         })
@@ -202,142 +271,65 @@ impl TrafficState {
         self.buffers.0.get(&partition).is_some_and(SendBuffer::expires_every_write)
     }
 
-    /// Whether the writes of slowed producers will go on faring as the last ones did.
-    pub(crate) fn has_steady_buffers(&self) -> bool {
-        self.buffers.0.values().all(SendBuffer::is_steady)
-    }
-
-    /// Counts what slowed producers fail to send in a skipped time.
-    pub(crate) fn skip_buffers(&mut self, time: Millis) {
-        if self.slowdowns().next().is_some() {
-            self.shortfall.0.time += time;
+    /// The bytes per second that the applications want to write, and by how many of them slow replicas hold them back.
+    pub(crate) fn offered_and_missing_rate(&self) -> (u64, u64) {
+        let limit = |partition| {
+            let buffer = self.buffers.0.get(&partition).filter(|buffer| buffer.is_slowed())?;
+            Some(buffer.rates.sent)
+        };
+        let (mut offered, mut missing) = (0, 0);
+        for source in self.running_sources().filter(|source| source.has_sizes) {
+            offered += source.steady_rate();
+            if source.partitions().any(|partition| limit(partition).is_some()) {
+                let sent =
+                    |load: Load| load.accepted.min(limit(load.partition).unwrap_or(u64::MAX));
+                missing += source.steady_rate().saturating_sub(source.loads().map(sent).sum());
+            }
         }
-        self.buffers.0.values().for_each(|buffer| buffer.skip(time, &mut self.shortfall.0));
+        (offered, missing)
     }
 
-    /// The traffic in bytes, at the rates at which the producers send it.
+    /// The traffic with sizes, at the rates at which the producers send it.
     #[doc(hidden)]
     pub fn loads(&self) -> impl Iterator<Item = Load> {
         let buffered = self.buffers.0.iter().map(|(&partition, buffer)| Load {
             partition,
             acks: buffer.acks,
-            rate: buffer.rates.sent,
+            rate: buffer.send_rate(),
+            accepted: buffer.inflow,
             record_size: buffer.record_size,
             interval: buffer.interval,
             producers: buffer.producers,
         });
         self.offered_loads()
             .filter(|load| !self.buffers.0.contains_key(&load.partition))
+            .map(|load| Load { rate: load.accepted, ..load })
             .chain(buffered)
     }
 
-    /// The running traffic in bytes, at the rates at which the application wants to write.
+    /// The running traffic with sizes, at the rates at which the application wants to write.
     #[doc(hidden)]
     pub fn offered_loads(&self) -> impl Iterator<Item = Load> {
-        let sized = self
-            .streams
-            .values()
-            .filter(|it| it.is_running)
-            .filter_map(|it| Some((it, it.record_size()?)));
-        sized.flat_map(|(stream, record_size)| {
-            let rate = (record_size * u64::from(stream.settings.rate))
-                .div_ceil(stream.reached().len().max(1) as u64);
-            stream.reached().iter().map(move |&partition| Load {
-                partition,
-                acks: stream.settings.acks,
-                rate,
-                record_size,
-                producers: stream.producers.0,
-                interval: (1_000 * stream.reached().len() as Millis)
-                    .div_ceil(stream.settings.rate.max(1).into()),
-            })
-        })
+        self.running_sources().filter(|source| source.has_sizes).flat_map(Source::loads)
     }
 
     /// The partitions that have buffered records.
     pub(crate) fn buffering(&self) -> Vec<PartitionId> {
-        self.streams.iter().filter(|(_, stream)| stream.buffered > 0).map(|(id, _)| *id).collect()
+        self.open_batches.iter().filter(|(_, batch)| batch.count > 0).map(|(id, _)| *id).collect()
     }
 }
 
-/// What the stream of a topic's first partition knows when it writes to the whole topic.
+/// The batch of a partition that is still being filled, and the settings of its traffic.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
-pub(crate) struct Spread {
-    pub(crate) partitioning: Partitioning,
-    /// How many partitions the producer knows.
-    pub(crate) known: u32,
-    /// Those that get records.
-    pub(crate) reached: Vec<PartitionId>,
-}
-
-impl Spread {
-    pub(crate) fn new(partitioning: Partitioning, first: PartitionId, known: u32) -> Spread {
-        if known == 0 {
-            // Records wait in the first partition's buffer until the producer knows the topic.
-            return Spread { partitioning, known, reached: [first].into_iter().collect() };
-        }
-        let period = if let Partitioning::Keys(count) = partitioning { count } else { known };
-        let is_reached =
-            |number: &u32| (0..period).any(|index| partitioning.partition(index, known) == *number);
-        let reached = (0..known).filter(is_reached).map(|it| PartitionId(first.0 + it as u16));
-        Spread { partitioning, known, reached: reached.collect() }
-    }
-}
-
-/// The traffic to one partition, and that partition's buffer.
-#[derive(Clone, PartialEq, Eq, Hash, Debug)]
-pub(crate) struct Stream {
-    pub(crate) settings: Traffic,
+pub(crate) struct OpenBatch {
+    pub(crate) acks: Acks,
     pub(crate) client: Option<ClientLibrary>,
     pub(crate) retries: Option<u32>,
-    pub(crate) spread: Rare<Option<Spread>>,
-    pub(crate) is_running: bool,
-    pub(crate) started_at: Millis,
-    /// Records written since then.
-    pub(crate) written: u32,
-    /// Records in the batch that is still being filled, and when it was created.
-    pub(crate) buffered: u32,
-    pub(crate) buffered_since: Millis,
-    /// When the latest record was written.
-    pub(crate) written_at: Millis,
-    /// The bytes per second, if its records have sizes.
-    pub(crate) bytes: Rare<Option<u64>>,
-    pub(crate) buffered_bytes: Rare<u64>,
-    pub(crate) producers: Rare<Option<Producers>>,
-}
-
-impl Stream {
-    pub(crate) fn new(settings: Traffic) -> Stream {
-        Stream {
-            settings,
-            client: None,
-            retries: None,
-            spread: Rare(None),
-            is_running: false,
-            started_at: 0,
-            written: 0,
-            buffered: 0,
-            buffered_since: 0,
-            written_at: 0,
-            bytes: Rare(None),
-            buffered_bytes: Rare(0),
-            producers: Rare(None),
-        }
-    }
-
-    fn reached(&self) -> &[PartitionId] {
-        self.spread
-            .0
-            .as_ref()
-            .map_or(std::slice::from_ref(&self.settings.partition), |it| &it.reached)
-    }
-
-    pub(crate) fn record_size(&self) -> Option<u64> {
-        self.bytes.0.map(|it| it.div_ceil(self.settings.rate.into()))
-    }
-
-    /// When the application writes its next record.
-    pub(crate) fn next_at(&self) -> Millis {
-        self.started_at + Millis::from(self.written) * 1_000 / Millis::from(self.settings.rate)
-    }
+    /// The bytes of each of Kafka's records.
+    pub(crate) record_bytes: u64,
+    pub(crate) count: u32,
+    /// The size of its records; 0 if they have no sizes.
+    pub(crate) bytes: u64,
+    /// When the first record and the latest one were written.
+    pub(crate) written: (Millis, Millis),
 }

@@ -9,14 +9,13 @@ use highwater_protocol::read::Isolation;
 use highwater_protocol::{Offset, PartitionId, RecordId};
 
 use crate::application::GroupName;
-use crate::client::member::PolledRecord;
 use crate::cluster::Cluster;
 use crate::consumer::{Consumer, LogEdge, Seeking};
-use crate::group::GroupConfig;
 use crate::group_status::GroupStatus;
 use crate::ledger::Ledger;
 use crate::pair::Clusters;
 use crate::processing::RATE_WINDOW;
+use crate::reads::ReadBefore;
 use crate::table::SmallMap;
 use crate::wait_log::{FinishedRecord, Subscriber};
 
@@ -100,9 +99,7 @@ impl GroupStatus<'_> {
 
     fn backlog(self) -> Backlog {
         let (cluster, subscriber) = (self.cluster, Subscriber::Group(self.index));
-        let wait = |partition, record| {
-            cluster.ledger.wait_so_far(subscriber, partition, record, cluster.now)
-        };
+        let wait = |partition, record| cluster.wait_so_far(subscriber, partition, record);
         let mut backlog = Backlog::new();
         for partition in self.partitions() {
             for record in cluster.records_from(partition, self.next_offset(partition)) {
@@ -115,6 +112,9 @@ impl GroupStatus<'_> {
         for task in tasks.filter(|task| self.has_to_process(task.record)) {
             let age = wait(task.partition, task.record);
             let so_far = match task.wait {
+                None if let Some(before) = task.part.0.and_then(|part| part.before) => cluster
+                    .ledger
+                    .wait_so_far(subscriber, task.partition, task.record, before, cluster.now),
                 None => age,
                 Some(at_start) if cluster.ledger.records_in(task.record) > 1 => at_start,
                 // A member that is stuck in a record may never finish it.
@@ -123,16 +123,6 @@ impl GroupStatus<'_> {
             backlog.insert(task.record, so_far);
         }
         backlog
-    }
-
-    /// The records per minute that the members process within records that stand for skipped time, and so finish much later.
-    fn rate_within_records(self) -> u64 {
-        let is_long = |task: &PolledRecord| {
-            task.wait.is_some() && self.cluster.ledger.records_in(task.record) > 1
-        };
-        let busy = self.members().filter(|member| member.work.iter().any(is_long));
-        let GroupConfig { each, workers, .. } = *self.config();
-        busy.map(|member| 60_000 * u64::from(workers) / (each + member.slow).max(1)).sum()
     }
 
     fn waits(self) -> Waits {
@@ -148,12 +138,7 @@ impl GroupStatus<'_> {
                 .flat_map(|member| &member.work)
                 .any(|task| task.wait.is_some()),
             is_stopped: self.members().all(|member| !member.has_process()),
-            backlog_change: cluster.backlog_change(
-                subscriber,
-                &backlog,
-                noise,
-                self.rate_within_records(),
-            ),
+            backlog_change: cluster.backlog_change(subscriber, &backlog, noise),
             ..cluster.sum_waits(subscriber, &backlog)
         }
     }
@@ -190,16 +175,42 @@ impl Cluster {
                 consumer.isolation == Isolation::ReadCommitted && self.ledger.is_aborted(record);
             if self.ledger.is_data(record) && !is_hidden && !consumer.has_read(record, &self.ledger)
             {
-                backlog.insert(
-                    record,
-                    self.ledger.wait_so_far(subscriber, partition, record, self.now),
-                );
+                backlog.insert(record, self.wait_so_far(subscriber, partition, record));
             }
         }
         Waits {
-            backlog_change: self.backlog_change(subscriber, &backlog, 1, 0),
+            backlog_change: self.backlog_change(subscriber, &backlog, 1),
             ..self.sum_waits(subscriber, &backlog)
         }
+    }
+
+    fn wait_so_far(
+        &self,
+        subscriber: Subscriber,
+        partition: PartitionId,
+        record: RecordId,
+    ) -> Millis {
+        let read = self.hosts.storage.0.reads.get(&(subscriber, partition));
+        let before = ReadBefore {
+            bytes: read.map_or(0, |read| read.progress(record)),
+            longest_wait: read.map_or(0, |read| read.longest_wait),
+            ..ReadBefore::default()
+        };
+        self.ledger.wait_so_far(subscriber, partition, record, before, self.now)
+    }
+
+    /// By how many records a subscriber's backlog changes in a minute, if it does not keep up with records that have sizes.
+    /// A partition that falls behind counts even if others catch up.
+    fn change_at_read_rates(&self, subscriber: Subscriber) -> Option<i64> {
+        let reads = self.hosts.storage.0.reads.iter();
+        let behind =
+            reads.filter(|((other, _), read)| *other == subscriber && read.limit.is_some());
+        let changes = behind.map(|(_, read)| {
+            let record_bytes = self.ledger.sizes.0.record_bytes(read.next).cast_signed();
+            60 * (read.write_rate.cast_signed() - read.rate.cast_signed()) / record_bytes
+        });
+        let growth: i64 = changes.clone().map(|change| change.max(0)).sum();
+        if growth > 0 { Some(growth) } else { changes.reduce(|sum, change| sum + change) }
     }
 
     fn finished_records(&self, subscriber: Subscriber) -> &[FinishedRecord] {
@@ -247,13 +258,10 @@ impl Cluster {
 
     /// The records that the traffic sent minus those that were finished, in the shortest recent period in which the two differ
     /// by more than `noise`. The period lies in the second half of the run, because every backlog has grown since its start.
-    fn backlog_change(
-        &self,
-        subscriber: Subscriber,
-        backlog: &Backlog,
-        noise: usize,
-        rate_within_records: u64,
-    ) -> i64 {
+    fn backlog_change(&self, subscriber: Subscriber, backlog: &Backlog, noise: usize) -> i64 {
+        if let Some(change) = self.change_at_read_rates(subscriber) {
+            return change;
+        }
         let finished = self.finished_records(subscriber);
         let is_traffic = |record| {
             self.ledger.batch_of(record).is_some_and(|(id, _)| self.ledger.batch(id).is_traffic())
@@ -266,7 +274,7 @@ impl Cluster {
             let sent = records
                 .filter(|record| start < self.ledger.sent_at(*record) && is_traffic(*record))
                 .count();
-            let worked_off = recent.len() as u64 + rate_within_records * period / 60_000;
+            let worked_off = recent.len();
             if sent == 0 && worked_off == 0 {
                 break;
             }

@@ -58,8 +58,8 @@ fn a_whole_rebuild_is_drawn_at_the_time_when_the_tiered_one_ends() {
     let mut figure = Figure::new(scenario.into(), settings);
     figure.compare_with(Some(Settings::read("kafka=4.4&remote.storage.enable=false").unwrap()));
     let svg = picture(&figure, figure.comparison().unwrap().result_scene);
-    // All of it takes 1 h 33 min.
-    assert!(svg.contains("1 h 28 min left"), "{svg}");
+    // All of it takes 1 h 39 min.
+    assert!(svg.contains("1 h 33 min left"), "{svg}");
 }
 
 #[test]

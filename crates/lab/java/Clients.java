@@ -97,8 +97,8 @@ public final class Clients {
                 return load.fill(servers, words);
             case "load":
                 return load.start(servers, words);
-            case "acknowledged-bytes":
-                return load.acknowledgedBytes();
+            case "load-totals":
+                return load.totals();
             case "offset-sum":
                 return Copies.offsetSum(words);
             case "traffic-off":

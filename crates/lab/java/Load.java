@@ -1,35 +1,39 @@
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.stream.IntStream;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.IntFunction;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
 
-/** Preloads and traffic that are given in bytes. */
+/** Preloads and traffic that have sizes. */
 final class Load {
     /** About what a record takes in a log besides its value. */
     private static final int RECORD_OVERHEAD = 12;
     /** The settings of one producer that stands for many. */
     private static final Map<String, Object> LARGE_BATCHES = Map.of("batch.size", 500_000, "linger.ms", 20);
+    /** A shorter call of {@code send()} can be due to a busy machine, and its thread makes up for the time. */
+    private static final long BLOCKED_NANOS = 500_000_000;
 
-    private final ScheduledExecutorService clock = Executors.newScheduledThreadPool(4);
+    private final ExecutorService threads = Executors.newCachedThreadPool();
     private final Map<String, KafkaProducer<byte[], byte[]>> producers = new HashMap<>();
-    private final Map<String, Future<?>> running = new HashMap<>();
+    private final Map<String, List<Future<?>>> running = new HashMap<>();
     private final AtomicLong acknowledged = new AtomicLong();
+    private final AtomicLong failed = new AtomicLong();
+    private final AtomicLong neverSent = new AtomicLong();
 
     /** {@code fill TOPIC PARTITION BYTES RECORD_BYTES} */
     String fill(String servers, String[] words) throws Exception {
         int size = Integer.parseInt(words[4]);
         byte[] value = new byte[size - RECORD_OVERHEAD];
-        var producer = producer(servers, words[1], "all", LARGE_BATCHES);
+        var producer = producer(servers, words[1], LARGE_BATCHES);
         List<Future<?>> results = new ArrayList<>();
         for (long left = Long.parseLong(words[3]); left > 0; left -= size) {
             results.add(producer.send(new ProducerRecord<>(words[1], Integer.valueOf(words[2]), null, value)));
@@ -40,43 +44,72 @@ final class Load {
         return "";
     }
 
-    /** {@code load TOPIC FIRST_PARTITION PARTITIONS BYTES_PER_SECOND ACKS RECORD_BYTES [PRODUCERS BATCH_SIZE]} */
+    /**
+     * {@code load TOPIC FIRST_PARTITION PARTITIONS KEYS BYTES_PER_SECOND RECORD_BYTES PRODUCERS NAME=VALUE,…}. With 0
+     * producers, one with large batches stands for many, and uses the partitions in turn.
+     */
     String start(String servers, String[] words) {
+        String topic = words[1];
+        int first = Integer.parseInt(words[2]);
         int partitions = Integer.parseInt(words[3]);
+        int keys = Integer.parseInt(words[4]);
         int size = Integer.parseInt(words[6]);
-        byte[] value = new byte[size - RECORD_OVERHEAD];
-        var writers = words.length == 7
-            ? List.of(producer(servers, words[1], words[5], LARGE_BATCHES))
-            : IntStream.range(0, Integer.parseInt(words[7]))
-                .mapToObj(index -> producer(servers, words[1] + "-" + words[2] + " " + index, words[5], Map.of("batch.size", words[8])))
-                .toList();
-        AtomicInteger written = new AtomicInteger();
-        Runnable write = () -> {
-            int index = written.getAndIncrement();
-            writers.get(index / partitions % writers.size()).send(
-                new ProducerRecord<>(words[1], Integer.parseInt(words[2]) + index % partitions, null, value),
-                (metadata, error) -> acknowledged.addAndGet(error == null ? size : 0));
+        int count = Integer.parseInt(words[7]);
+        byte[] value = new byte[Math.max(1, size - RECORD_OVERHEAD)];
+        IntFunction<ProducerRecord<byte[], byte[]>> records = index -> {
+            byte[] key = keys == 0 ? null : ("key-" + (index % keys + 1)).getBytes(StandardCharsets.UTF_8);
+            boolean isChosenByProducer = partitions > 1 && (keys > 0 || count > 0);
+            return new ProducerRecord<>(topic, isChosenByProducer ? null : first + index % partitions, key, value);
         };
-        long interval = 1_000_000L * size / Long.parseLong(words[4]);
-        Future<?> replaced = running.put(words[1] + "-" + words[2], clock.scheduleAtFixedRate(write, 0, interval, TimeUnit.MICROSECONDS));
+        Map<String, Object> settings = new HashMap<>(count == 0 ? LARGE_BATCHES : Map.of());
+        for (String setting : words[8].split(",")) {
+            settings.put(setting.split("=")[0], setting.split("=")[1]);
+        }
+        long interval = 1_000_000_000L * size * Math.max(1, count) / Long.parseLong(words[5]);
+        List<Future<?>> writers = new ArrayList<>();
+        for (int index = 0; index < Math.max(1, count); index++) {
+            var producer = producer(servers, topic + "-" + first + " " + index, settings);
+            producer.partitionsFor(topic);
+            writers.add(threads.submit(() -> write(producer, records, size, interval)));
+        }
+        List<Future<?>> replaced = running.put(topic + "-" + first, writers);
         if (replaced != null) {
-            replaced.cancel(false);
+            replaced.forEach(writer -> writer.cancel(true));
         }
         return "";
     }
 
-    String acknowledgedBytes() {
-        return acknowledged.toString();
+    /** An application with one thread, which skips the writes that fall due while {@code send()} blocks. */
+    private void write(KafkaProducer<byte[], byte[]> producer, IntFunction<ProducerRecord<byte[], byte[]>> records, int size, long interval) {
+        long due = System.nanoTime();
+        for (int index = 0; !Thread.currentThread().isInterrupted(); index++) {
+            LockSupport.parkNanos(due - System.nanoTime());
+            long began = System.nanoTime();
+            producer.send(records.apply(index), (metadata, error) -> (error == null ? acknowledged : failed).addAndGet(size));
+            long now = System.nanoTime();
+            due += interval;
+            if (now - began > BLOCKED_NANOS) {
+                long missed = Math.max(0, now - due) / interval;
+                neverSent.addAndGet(missed * size);
+                due += missed * interval;
+            }
+        }
+    }
+
+    /** The bytes that were acknowledged, that failed, and that were never sent. */
+    String totals() {
+        return acknowledged + " " + failed + " " + neverSent;
     }
 
     void stop() {
-        running.values().forEach(task -> task.cancel(false));
+        running.values().forEach(writers -> writers.forEach(writer -> writer.cancel(true)));
         running.clear();
     }
 
-    private KafkaProducer<byte[], byte[]> producer(String servers, String name, String acks, Map<String, Object> batching) {
-        Map<String, Object> settings = new HashMap<>(batching);
-        settings.putAll(Map.of("bootstrap.servers", servers, "acks", acks));
+    private KafkaProducer<byte[], byte[]> producer(String servers, String name, Map<String, Object> own) {
+        Map<String, Object> settings = new HashMap<>(own);
+        settings.put("bootstrap.servers", servers);
+        settings.putIfAbsent("acks", "all");
         return producers.computeIfAbsent(
                 name + " " + settings, key -> new KafkaProducer<>(settings, new ByteArraySerializer(), new ByteArraySerializer()));
     }

@@ -6,7 +6,7 @@ use std::time::Duration;
 use highwater_engine::Command;
 use highwater_engine::capacity::Limit;
 use highwater_engine::host::HostAction;
-use highwater_engine::traffic::TrafficPlan;
+use highwater_engine::traffic::{Partitioning, TrafficPlan};
 use highwater_protocol::BrokerId;
 use highwater_protocol::backpressure::Producers;
 use highwater_protocol::throttle::WINDOW;
@@ -23,6 +23,8 @@ use crate::room::run;
 /// The most that a scenario may preload, since the lab's disks are in memory.
 const PRELOAD_MAX: u64 = 1_000_000_000;
 
+const LARGE_RECORD: u64 = 10_000;
+
 /// The most producers of a load, since their buffers share one heap.
 const PRODUCERS_MAX: u32 = 8;
 
@@ -30,9 +32,16 @@ fn producers(scenario: &Scenario) -> impl Iterator<Item = Producers> {
     commands(scenario).filter_map(|command| command.traffic_plan()?.producers)
 }
 
-/// The bytes of each real record. Small records fill a given `batch.size`, and large ones need less CPU.
+/// The bytes of each real record, as the first traffic has them.
 pub(crate) fn record_size(scenario: &Scenario) -> u64 {
-    if producers(scenario).next().is_some() { 1_000 } else { 10_000 }
+    let first = commands(scenario).find_map(Command::traffic_plan);
+    first.map_or(LARGE_RECORD, |plan| size_in_lab(plan, scenario))
+}
+
+/// Large records need less CPU, and are used where their size does not matter.
+fn size_in_lab(plan: TrafficPlan, scenario: &Scenario) -> u64 {
+    let is_free = plan.bytes.is_some() && plan.record_size.is_none();
+    if is_free && producers(scenario).next().is_none() { LARGE_RECORD } else { plan.record_bytes() }
 }
 
 /// Whether a scenario sets a limit for any broker.
@@ -138,15 +147,33 @@ pub(crate) fn start_traffic(
     scenario: &Scenario,
     clients: &mut Clients,
 ) -> LabResult<()> {
-    let Some(((topic, first), rate)) = scenario.partition(plan.traffic.partition).zip(plan.bytes)
-    else {
-        return Ok(());
-    };
-    let count = plan.partitioning.map_or(1, |_| topic.partitions);
-    let (acks, size) = (plan.traffic.acks.name(), record_size(scenario));
-    let mut words = vec![format!("load {} {first} {count} {rate} {acks} {size}", topic.name)];
-    words.extend(
-        plan.producers.map(|Producers { count, batch_size }| format!("{count} {batch_size}")),
+    let Some((topic, first)) = scenario.partition(plan.traffic.partition) else { return Ok(()) };
+    let partitions = plan.partitioning.map_or(1, |_| topic.partitions);
+    let keys = if let Some(Partitioning::Keys(count)) = plan.partitioning { count } else { 0 };
+    let (rate, size) = (plan.byte_rate(), size_in_lab(plan, scenario));
+    let producers = plan.producers.map_or(0, |producers| producers.count);
+    let settings = producer_settings(plan, scenario);
+    let request = format!(
+        "load {} {first} {partitions} {keys} {rate} {size} {producers} {settings}",
+        topic.name
     );
-    clients.demand(&[&words.join(" ")]).map(drop)
+    clients.demand(&[&request]).map(drop)
+}
+
+fn producer_settings(plan: TrafficPlan, scenario: &Scenario) -> String {
+    let (buffer, timings) = (scenario.deployment().producer_buffer.0, scenario.timings());
+    let strategy = |rebootstraps| if rebootstraps { "rebootstrap" } else { "none" };
+    let settings = [
+        Some(format!("acks={}", plan.traffic.acks.name())),
+        Some(format!("request.timeout.ms={}", timings.request_timeout)),
+        Some(format!(
+            "delivery.timeout.ms={}",
+            timings.delivery_timeout.max(timings.request_timeout + 100)
+        )),
+        plan.producers.map(|producers| format!("batch.size={}", producers.batch_size)),
+        buffer.memory.map(|bytes| format!("buffer.memory={bytes}")),
+        buffer.max_block.map(|time| format!("max.block.ms={time}")),
+        buffer.rebootstraps.map(|value| format!("metadata.recovery.strategy={}", strategy(value))),
+    ];
+    Vec::from_iter(settings.into_iter().flatten()).join(",")
 }

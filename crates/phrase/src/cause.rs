@@ -74,10 +74,12 @@ fn wish(locale: &Locale, by: Key, command: &Command) -> String {
         | Command::StartTopicTraffic(traffic, ..) => {
             text!(locale, RootStartTraffic { by, rate: traffic.rate })
         }
-        Command::StartSizedTraffic(plan) => text!(
-            locale,
-            RootSizedTraffic { by, rate: &crate::capacity::speed(plan.bytes.unwrap_or(0)) }
-        ),
+        Command::StartSizedTraffic(plan) => match plan.bytes {
+            Some(bytes) => {
+                text!(locale, RootSizedTraffic { by, rate: &crate::capacity::speed(bytes) })
+            }
+            None => text!(locale, RootStartTraffic { by, rate: plan.traffic.rate }),
+        },
         Command::AddBroker(broker, _) => text!(locale, RootAddBroker { by, broker }),
         Command::RetireBroker(broker) => text!(locale, RootRetireBroker { by, broker }),
         Command::CreateTopic { replication_factor: count, .. } => {

@@ -91,6 +91,7 @@ pub fn producer_errors(cluster: &Cluster, partition: PartitionId, lang: Lang) ->
             (error, RetryLimit::Count(count)) => text!(lang, StatusRetriesLeft { error, count }),
         });
     let failure = cluster.final_error(partition).map(|failure| match failure {
+        FinalError::Blocked => text!(lang, StatusBlockTimeout),
         FinalError::Expired if is_java => text!(lang, StatusExpiredInJava),
         FinalError::Expired => text!(lang, StatusExpired),
         FinalError::Error(WriteError::NoConnection) => text!(lang, StatusFailedUnconnected),

@@ -6,7 +6,7 @@ use highwater_engine::capacity::{Amount, CatchUp};
 use highwater_engine::client::errors::WriteError;
 use highwater_engine::group_obstacle::GroupObstacle;
 use highwater_engine::obstacle::Obstacle;
-use highwater_engine::traffic::Slowdown;
+use highwater_engine::traffic::{BlockCause, Slowdown};
 use highwater_engine::{Cluster, PartitionId};
 use highwater_protocol::BrokerId;
 use highwater_protocol::ErrorCode;
@@ -78,6 +78,7 @@ pub enum Status {
     ReadsAwaitRemoteStorage(PartitionId),
     /// A member of the ISR slows down the producers.
     Slowdown(Slowdown),
+    SendBlocks(BlockCause),
 }
 
 /// A status, and those that take the place of its general explanation.
@@ -155,7 +156,9 @@ impl StatusLine {
             Obstacle::NoLeader => log_recovery(cluster),
             _ => None,
         };
-        why.extend(repair.or(has_errors.then_some(Status::ProducerErrors(id))));
+        let blocked =
+            cluster.buffer_use().and_then(|buffer| buffer.blocked_by).map(Status::SendBlocks);
+        why.extend(blocked.or(repair).or(has_errors.then_some(Status::ProducerErrors(id))));
         why.extend(match obstacle {
             // There are two lines, so a general explanation gives way to what is happening.
             _ if !why.is_empty() => None,

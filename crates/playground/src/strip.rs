@@ -72,10 +72,11 @@ pub fn waiting(state: &Cluster) -> u32 {
 #[doc(hidden)]
 #[must_use]
 pub fn waiting_amount(state: &Cluster) -> Amount {
-    Amount::of(
+    Amount::in_unit(
         waiting(state),
         state.traffic().buffered_bytes()
             + stalled(state).map(|it| state.ledger().batch_size(it)).sum::<u64>(),
+        state.ledger().record_unit(),
     )
 }
 

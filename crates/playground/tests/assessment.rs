@@ -98,15 +98,15 @@ fn waits_that_grow_are_not_called_one_outage() {
 
 #[test]
 fn short_stalls_are_counted_and_get_their_cause() {
-    for load in &Load::PRESETS[1..] {
+    // Four followers and the consumer would use all of the leader's network under the heavy load.
+    for (load, position, count) in
+        [(Load::MEDIUM, "rf=5&min=4", "3 times ("), (Load::PRESETS[2], "rf=4&min=3", "twice")]
+    {
         let loaded = failure("rolling-restart")
-            .on_changed_cluster(Some(ClusterChange::Load(Some(*load))), &Settings::NONE)
+            .on_changed_cluster(Some(ClusterChange::Load(Some(load))), &Settings::NONE)
             .unwrap();
-        let summary = Assessment::of(&play(&Rc::new(loaded.scenario), "rf=5&min=4")).summary(En);
-        assert!(
-            summary.contains(" times (") && summary.contains("waits for a follower"),
-            "{summary}"
-        );
+        let summary = Assessment::of(&play(&Rc::new(loaded.scenario), position)).summary(En);
+        assert!(summary.contains(count) && summary.contains("waits for a follower"), "{summary}");
     }
 }
 

@@ -164,9 +164,9 @@ fn a_slowdown_has_a_time_and_a_cause_unless_it_is_brief() {
     expect_test::expect![[r#"
         Records: nothing is lost. Writes: they wait 10 s, then succeed.
         Gain: acks in 20 ms instead of 40 ms. Cost: 5 MB of acknowledged records are lost.
-        Records: nothing is lost. Writes: they go on, but an ack takes 16 s; writes slow down from 5 MB/s to 91 kB/s for 30 s.
+        Records: nothing is lost. Writes: they go on, but an ack takes 15.3 s; writes slow down from 5 MB/s to 91 kB/s for 30 s.
         One batch.size per producer at a time, with a round trip of 600 ms, slows down the writes.
-        Gain: acks in 20 ms instead of 16 s; producers keep their rate (before: 91 kB/s for 30 s). Cost: reads stop for 29 s instead of 0 s. Risk: a crash in mid-write can lose a record."#]].assert_eq(&texts.join("\n"));
+        Gain: acks in 20 ms instead of 15.3 s; producers keep their rate (before: 91 kB/s for 30 s). Cost: reads stop for 29 s instead of 0 s. Risk: a crash in mid-write can lose a record."#]].assert_eq(&texts.join("\n"));
 }
 
 #[test]
@@ -190,7 +190,7 @@ fn a_healthy_load_shows_no_harm_and_counts_no_records() {
     expect_test::expect![[r#"
         The producer got an ack for 65 MB of records, and the group processed 65 MB of records.
         reads go on
-        0 B never sent"#]]
+        every write is sent"#]]
     .assert_eq(&texts.join("\n"));
     let picture = &pictures(&store)[0];
     assert!(picture.contains('✓') && !picture.contains('✗'), "{picture}");

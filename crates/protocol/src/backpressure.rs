@@ -13,10 +13,17 @@ use crate::bandwidth::{self, FetchSizes, Flow, LimitedBy, Resource, Resources, S
 use crate::lag::Millis;
 use crate::{BrokerId, PartitionId};
 
-/// The default of `buffer.memory`. Source: `ProducerConfig`.
-pub const BUFFER_MEMORY: u64 = 32 << 20;
 /// The end of a flow that is a client. No broker has this id.
 pub const CLIENTS: BrokerId = BrokerId(u8::MAX);
+
+/// The most consumers that have flows of their own.
+const CONSUMERS_MAX: u8 = 100;
+
+/// The end of a flow that is the consumer with this number. No broker has this id either.
+#[must_use]
+pub fn consumer_id(number: u8) -> BrokerId {
+    BrokerId(CLIENTS.0 - 1 - number.min(CONSUMERS_MAX))
+}
 
 /// The producers that share a write rate. Each of them writes to every partition of the traffic.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
@@ -33,9 +40,8 @@ impl Producers {
     pub const BATCH_SIZE: u32 = 16_384;
     /// The default of `max.request.size`. A broker's default `message.max.bytes` allows no larger batch either.
     pub const BATCH_SIZE_MAX: u32 = 1 << 20;
-    /// What traffic without a number of producers stands for.
-    pub const MANY: Producers =
-        Producers { count: Producers::COUNT_MAX, batch_size: Producers::BATCH_SIZE };
+    /// One producer with the default settings.
+    pub const ONE: Producers = Producers { count: 1, batch_size: Producers::BATCH_SIZE };
 
     /// The most that awaits acknowledgement in a partition's log.
     #[must_use]
@@ -59,12 +65,6 @@ impl Producers {
     fn round_trips(self, request: u64, sizes: FetchSizes) -> u64 {
         let others = u64::from(self.count.saturating_sub(1)) * request;
         request.div_ceil(sizes.window()) + others.div_ceil(sizes.window())
-    }
-
-    /// What the producers buffer before `send` blocks.
-    #[must_use]
-    pub fn buffer_memory(self) -> u64 {
-        u64::from(self.count) * BUFFER_MEMORY
     }
 }
 
@@ -181,7 +181,8 @@ impl Workload {
             .flows
             .iter()
             .zip(shares)
-            .filter(|((id, flow), _)| *id == demand.partition && flow.is_in_sync);
+            .filter(|((id, flow), _)| *id == demand.partition && flow.is_in_sync)
+            .filter(|((_, flow), _)| flow.follower < consumer_id(CONSUMERS_MAX));
         members
             .filter_map(|((_, flow), share)| {
                 let share = self.ack_rate(flow, *share, demand.producers?, shares)?;

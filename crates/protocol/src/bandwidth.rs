@@ -100,6 +100,13 @@ impl Flow {
         .chain(read)
     }
 
+    /// Subtracts a rate of this flow from the networks and disks that it uses.
+    pub fn take_from(&self, resources: &mut Resources, rate: u64) {
+        for key in self.hardware() {
+            resources.entry(key).and_modify(|left| *left = left.saturating_sub(rate));
+        }
+    }
+
     fn quotas(&self) -> impl Iterator<Item = (BrokerId, Resource)> {
         let leader = self.is_listed_on_leader.then_some((self.leader, Resource::LeaderThrottle));
         leader.into_iter().chain(

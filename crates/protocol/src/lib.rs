@@ -44,6 +44,8 @@ pub mod backpressure;
 #[doc(hidden)]
 pub mod bandwidth;
 #[doc(hidden)]
+pub mod buffer;
+#[doc(hidden)]
 pub mod catch_up;
 pub mod client;
 #[doc(hidden)]
@@ -68,6 +70,8 @@ pub mod ids;
 #[doc(hidden)]
 pub mod internal_topics;
 pub mod isr;
+#[doc(hidden)]
+pub mod keyless;
 pub mod lag;
 pub mod leader;
 pub mod leading;

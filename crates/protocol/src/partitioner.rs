@@ -1,6 +1,6 @@
 //! Which partition a record with a key goes to: the default partitioner of Kafka's producer.
 //!
-//! Source: `BuiltInPartitioner`, `Utils.murmur2`. A record without a key goes where its producer likes.
+//! Source: `BuiltInPartitioner`, `Utils.murmur2`. [`crate::keyless`] has the rules for records without a key.
 
 /// Kafka's hash of a key's bytes: MurmurHash2 with a seed of its own.
 #[must_use]

@@ -85,7 +85,9 @@ pub fn expired(log: &[Span], retention_time: Option<Millis>, now: Millis) -> u64
 }
 
 impl TopicSizes {
-    fn segment(self) -> u64 {
+    /// `segment.bytes` or its default.
+    #[must_use]
+    pub fn segment(self) -> u64 {
         self.segment.unwrap_or(SEGMENT_BYTES).max(1)
     }
 

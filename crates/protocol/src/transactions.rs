@@ -39,6 +39,10 @@ pub struct Transactions {
 /// `transaction.abort.timed.out.transaction.cleanup.interval.ms`.
 pub const TIMEOUT_CHECK_PERIOD: Millis = 10_000;
 
+/// The default of `transactional.id.expiration.ms`. Source: `TransactionStateManagerConfig`.
+#[doc(hidden)]
+pub const ID_EXPIRATION: Millis = 7 * 24 * 3_600_000;
+
 /// When a coordinator that looks since time 0 aborts a transaction that began at `began` and nobody
 /// ended: at the first look when `transaction.timeout.ms` have passed. All in ms.
 /// Source: `TransactionCoordinator.abortTimedOutTransactions`.

@@ -27,6 +27,16 @@ fn ordinary(days: u64) -> String {
     )
 }
 
+/// A day in which the group processes 6,000 records a second, and a broker is down for ten minutes.
+fn lagging_day(rate: u64) -> String {
+    format!(
+        "cluster kafka=4.4 brokers=6 network.speed=125MB/s
+        topic orders partitions=12 rf=3 min.insync.replicas=2
+        group orders consumers=3 workers=2 each=1ms;traffic {rate}/s to orders keys=1000
+        wait 12h;stop 2 crash;wait 10min;start 2;wait 710min"
+    )
+}
+
 fn healthy_group(minutes: u64) -> String {
     format!(
         "cluster kafka=4.4 brokers=3;topic t rf=3;group t consumers=1;traffic 5/s;wait {minutes}min"
@@ -51,6 +61,8 @@ fn main() {
     let comparisons = [
         ("7 days against disk-dies", [parse(ordinary(7)), disk_dies]),
         ("30 days against 7", [30, 7].map(ordinary).map(parse)),
+        ("a lagging day against 7 days", [lagging_day(10_000), ordinary(7)].map(parse)),
+        ("that day at ten times the rate", [100_000, 10_000].map(lagging_day).map(parse)),
         ("a healthy group's hour against 6 minutes", [60, 6].map(healthy_group).map(parse)),
     ];
     for (name, scenarios) in comparisons {

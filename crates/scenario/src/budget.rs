@@ -29,6 +29,15 @@ pub const REPLICAS_MAX: usize = 640;
 /// How large all kept states of one run may be together, in records of 8 bytes.
 const STATES_MAX: usize = 4_000_000;
 
+/// The budget of a run. Each change under a load takes a minute or two of steps, so a large cluster with sizes gets as
+/// many steps as a small one, for at most three times the work.
+pub(crate) fn work_max(cluster: &Cluster) -> u32 {
+    let config = cluster.config();
+    let size =
+        if cluster.has_sizes() { config.brokers.len() + 2 * config.partition_count() } else { 0 };
+    WORK_MAX + WORK_MAX / 3 * (size as u32 / 8).min(6)
+}
+
 /// What the next step of a cluster costs. It does not depend on the writes and commits that are complete.
 #[must_use]
 pub fn step(cluster: &Cluster) -> u32 {
@@ -154,9 +163,7 @@ impl Exhaustion {
     pub(crate) fn of(clusters: &Clusters) -> Exhaustion {
         let (active, traffic) = (clusters.active(), clusters.active().traffic());
         let limit = reached_limit(clusters).unwrap_or(RunLimit::Steps);
-        let expense = if traffic.is_full && !active.has_sizes()
-            || traffic.running().count() > traffic.loads().count()
-        {
+        let expense = if traffic.is_full && !active.has_sizes() || traffic.has_single_records() {
             Expense::TrafficInRecords
         } else if active.deployment().capacity.0.fast_forward != FastForward::Full {
             Expense::Setting

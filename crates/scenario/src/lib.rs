@@ -30,6 +30,7 @@ pub mod history;
 pub mod judge;
 pub mod library;
 pub mod link;
+mod long_run;
 pub mod model;
 #[doc(hidden)]
 pub mod moment_edit;

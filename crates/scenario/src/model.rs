@@ -171,10 +171,12 @@ impl Scenario {
         is_free_play: bool = it.script.is_empty();
     }
 
-    /// Whether a preload or some traffic is given in bytes.
+    /// Whether a preload or some traffic has a size.
     #[must_use]
     pub fn has_sizes(&self) -> bool {
         !self.deployment.capacity.0.preloads.is_empty()
+            || self.deployment.capacity.0.sizes_all_traffic.0
+            || self.limits_slow_traffic()
             || self
                 .script
                 .iter()

@@ -1,10 +1,13 @@
 //! What a run cost: the fate of its records, and for how long its partitions were unavailable.
 
+mod blocked;
 mod bytes;
 mod groups;
 #[doc(hidden)]
 mod mirror;
 
+#[doc(hidden)]
+pub use blocked::{BlockedBy, BlockedWrites};
 #[doc(hidden)]
 pub use bytes::{Amounts, ByteOutcome, SlowedWrites};
 #[doc(hidden)]
@@ -90,6 +93,10 @@ pub struct RunOutcome {
     #[doc(hidden)]
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub bytes: Option<ByteOutcome>,
+    /// What the application could not write, if `send()` has blocked.
+    #[doc(hidden)]
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub blocked: Option<BlockedWrites>,
     /// What the groups did in bytes, if the run has sizes.
     #[doc(hidden)]
     #[serde(default, skip_serializing_if = "Option::is_none")]
@@ -195,7 +202,9 @@ impl Timeline {
         let (acks, records) = (self.acks(), RunOutcome::of_records(state));
         let mut latencies: Vec<Millis> = state.ledger().ack_latencies().map(|(_, ms)| ms).collect();
         let replicas = user_partitions(state).filter_map(|id| state.registration(id));
+        let both = || [state].into_iter().chain(clusters.pair().map(|pair| pair.target));
         RunOutcome {
+            blocked: BlockedWrites::of(both()),
             without_writes: time(&|status| status.availability(acks) != Availability::Writable),
             without_leader: time(&|status| !status.has_leader),
             without_reads: time(&|status| status.service(acks).read_outage.is_some()),
@@ -216,9 +225,7 @@ impl Timeline {
                 .pair()
                 .map(|it| MirrorOutcome::of(it, self.recording().client_availability(), acks)),
             bytes: records.bytes.map(|it| ByteOutcome {
-                slowed: SlowedWrites::of(
-                    [state].into_iter().chain(clusters.pair().map(|pair| pair.target)),
-                ),
+                slowed: SlowedWrites::of(both()),
                 with_fewer_copies: self
                     .recording()
                     .availability
@@ -227,6 +234,7 @@ impl Timeline {
             }),
             ..records
         }
+        .in_records()
     }
 
     /// The outcome of the selected branch.
@@ -283,6 +291,7 @@ impl RunOutcome {
                 outcome.reprocessed += u32::from(groups.iter().any(|it| it.times_done(record) > 1));
             }
         }
+        outcome.reprocessed += u32::from(cluster.groups().any(|group| group.repeated_bytes() > 0));
         outcome.duplicated =
             user_partitions(cluster).map(|id| cluster.duplicated_records(id).len() as u32).sum();
         outcome.diverged =

@@ -106,7 +106,8 @@ impl Recording {
 
     /// Whether the run has cost all that it may. Then nothing more happens in it.
     pub(crate) fn is_full(&self) -> bool {
-        WORK_MAX <= self.work || budget::reached_limit(&self.head).is_some()
+        WORK_MAX <= self.work && budget::work_max(self.head.source()) <= self.work
+            || budget::reached_limit(&self.head).is_some()
     }
 
     /// Counts work beside that of the steps: a look at the cluster, which may go through every record of

@@ -80,7 +80,7 @@ impl Setting {
     /// Every name that a statement accepts.
     pub(crate) fn accepted_by(scope: Scope) -> Vec<(&'static str, Setting)> {
         let is_accepted = |row: &Row| {
-            row.scope == scope || scope == Scope::Cluster && matches!(row.field, Field::Broker(..))
+            row.scope == scope || scope == Scope::Cluster && matches!(row.field, Field::Config(..))
         };
         let mut names = Setting::by(|row| is_accepted(row).then_some(row.text));
         names.extend(Setting::by(|row| row.other_name.filter(|_| is_accepted(row))));

@@ -134,7 +134,10 @@ fn writes_that_time_out_behind_slow_followers_count_as_an_outage() {
     let run = play(
         "brokers=3 network.speed=100MB/s; topic t rf=3 min.insync.replicas=2; traffic 80MB/s; wait 10min",
     );
-    assert!(run.outcome().without_writes > 480_000, "{:?}", run.outcome());
+    // Each follower gets 50 MB/s, so the acknowledged writes account for only a part of the time.
+    let acknowledging = bytes(&run).acknowledged / (50 * MB) * 1_000;
+    assert!(acknowledging < 300_000, "{:?}", run.outcome());
+    assert!(run.outcome().without_writes > 600_000 - acknowledging, "{:?}", run.outcome());
 }
 
 #[test]

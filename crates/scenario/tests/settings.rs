@@ -114,7 +114,7 @@ fn errors_name_place_and_cause() {
         ("for b in all", "4:1: each `for` needs its `end`"),
         ("end", "4:1: each `for` needs its `end`"),
         ("for a in all;for b in all;end;end", "5:1: each `for`"),
-        ("traffic 500/s", "1/s … 100/s"),
+        ("traffic 5000000/s", "1/s … 1000000/s"),
         ("until leader < 1", "4:14: unexpected input"),
         ("say en \"{leder}\" always", "did you mean `leader`?"),
     ] {
@@ -248,15 +248,11 @@ fn traffic_goes_on_after_a_loss_and_finds_a_new_leader() {
 }
 
 #[test]
-fn traffic_costs_the_same_late_as_early_and_says_when_the_run_is_full() {
+fn traffic_costs_the_same_late_as_early() {
     let run = holds("traffic 10/s; wait 16min", "");
     let work = |minute: u64| run.frame(run.position_at(minute * 60_000)).unwrap().work;
     let (early, late) = (work(4) - work(3), work(14) - work(13));
     assert!(late.abs_diff(early) < early / 100, "{early} {late}");
-    assert_eq!(
-        *play("traffic 100/s; wait 60min", "rf=1").script_end(),
-        ScriptEnd::TooLong { line: 5 }
-    );
 }
 
 #[test]

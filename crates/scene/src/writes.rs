@@ -2,6 +2,8 @@
 
 use std::rc::Rc;
 
+use highwater_engine::capacity::Amount;
+use highwater_engine::traffic::BufferUse;
 use highwater_protocol::produce::Acks;
 
 use crate::model::{BatchState, Scene};
@@ -91,9 +93,25 @@ pub struct Writes {
     pub held_bytes: u64,
     /// Whether a slow member of the ISR keeps writes in the buffers, while older ones are acknowledged.
     pub is_slowed: bool,
+    /// The producers' buffer, while writes wait in it.
+    pub buffer: Option<BufferUse>,
+    /// The size of a record, if the traffic is given in such records.
+    pub record_size: Option<u64>,
 }
 
 impl Writes {
+    /// What the producer holds, in the unit of its traffic.
+    pub(crate) fn held_amount(&self) -> Amount {
+        Amount::in_unit(self.held, self.held_bytes, self.record_size)
+    }
+
+    /// How full `buffer.memory` is, if the producers use a percent of it.
+    pub(crate) fn buffer_percent(&self) -> Option<u8> {
+        let buffer = self.buffer?;
+        let percent = buffer.bytes.saturating_mul(100).div_ceil(buffer.memory?).min(100);
+        (buffer.bytes >= buffer.memory? / 100).then_some(percent as u8)
+    }
+
     /// The last batches of a scene that comes without a snapshot.
     pub(crate) fn of_scene(scene: &Scene) -> Writes {
         let batches = &scene.producer.batches;
@@ -121,6 +139,8 @@ impl Writes {
             held: pending.map(|batch| batch.count).sum(),
             held_bytes: 0,
             is_slowed: false,
+            buffer: None,
+            record_size: None,
         }
     }
 }

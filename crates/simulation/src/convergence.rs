@@ -107,7 +107,8 @@ fn eventually(run: &mut Run, holds: impl Fn(&Run) -> Checked) -> Result<Checked,
     }
     // A group that takes a second for each record can have a backlog of more than all those waits.
     if run.cluster().groups().any(|it| it.partitions().any(|id| it.lag(id) > Some(0))) {
-        run.wait(3_600_000)?;
+        let each = run.cluster().groups().map(|group| group.config().each).fold(0, Ord::max);
+        run.wait(3_600_000 + each * run.cluster().lag_in_bytes_and_records().1)?;
     }
     // Without a delivery timeout, a batch behind a gap uses all its retries, which can take an hour.
     for _ in 0..run.cluster().producer().pending.len().min(MAX_HOURS) {

@@ -60,7 +60,8 @@ facts! {
         RetirementStarted, Drained,
         Finalized, InheritedMinIsrLowered, ClusterMinIsrSet,
         RemoteStorageStopped, RemoteStorageStarted, MirrorStopped, MirrorLinkCut, MirrorLinkHealed, ClusterStopped,
-        ClusterStarted, FailedOver, ProducersSlowed, LeaderSaturated, ProducersCaughtUp;
+        ClusterStarted, FailedOver, ProducersSlowed, LeaderSaturated, ProducersCaughtUp,
+        BufferFull, SendAwaitsMetadata, SendTimedOut, SendResumed;
 }
 
 /// What has been reached. Every kind of event that it counts has also been worded and drawn.

@@ -2,6 +2,7 @@
 
 use highwater_engine::Cluster;
 use highwater_engine::group_status::GroupStatus;
+use highwater_engine::reads::ReadLimit;
 use highwater_protocol::lag::Millis;
 use highwater_protocol::quorum::{Voter, VoterSet, is_majority};
 
@@ -61,7 +62,8 @@ pub(crate) fn group_can_finish(cluster: &Cluster, group: GroupStatus<'_>) -> boo
     let ends = group.partitions().filter_map(|id| Some(cluster.acting_leader(id)?.log.end().0));
     let attempts = ends.map(|end| end + poison.retries).sum::<u32>();
     let is_too_slow = config.queue.is_none()
-        && Millis::from(attempts + 1) * config.each >= config.max_poll_interval;
+        && Millis::from(attempts + 1) * config.each >= config.max_poll_interval
+        || group.partitions().any(|id| group.read_limit(id) == Some(ReadLimit::PollInterval));
     let exits = config.never_resets.0 || (poison.at.is_some() && !poison.is_put_aside);
     !is_too_slow && !exits && group.can_be_joined()
 }

@@ -223,6 +223,8 @@ impl Setup<'_> {
             ("request.timeout.ms", [3_000, 10_000]),
             ("delivery.timeout.ms", [35_000, 60_000]),
             ("transaction.timeout.ms", [5_000, 20_000]),
+            ("buffer.memory", [1_000_000, 8_000_000]),
+            ("max.block.ms", [0, 5_000]),
         ] {
             if self.random.one_in(5) {
                 self.line("set");

@@ -1,5 +1,6 @@
 //! Why a run has its result, and which decision a setting has changed.
 
+mod backpressure;
 mod copy;
 mod decision;
 mod election;
@@ -18,7 +19,7 @@ mod transaction;
 mod truncation;
 mod wording;
 
-use highwater_answers::assessment::{Assessment, Harm, Measure, OUTAGE_MS, Setup};
+use highwater_answers::assessment::{Assessment, Harm, Measure, OUTAGE_MS, Setup, WaitsFor};
 use highwater_answers::comparison::{Comparison, Difference, Weight};
 use highwater_engine::event::ElectedFrom;
 use highwater_engine::mirror::Site;
@@ -59,7 +60,19 @@ pub(crate) struct Scope {
 
 impl Cause {
     pub(crate) fn of_run(run: &Timeline, assessment: &Assessment, scope: Scope) -> Cause {
-        of_run(run, assessment, scope).map_or(Cause::Unknown([None, None]), Cause::Single)
+        let Some(mut decision) = of_run(run, assessment, scope) else {
+            return Cause::Unknown([None, None]);
+        };
+        let is_about_outage =
+            matches!(assessment.worst_harm(), Some(Measure::WithoutWrites | Measure::Rejected));
+        if is_about_outage
+            && decision.consequence.is_none()
+            && has_clients(run)
+            && decision.kind.question() != Question::Backpressure
+        {
+            decision = decision.followed_by(backpressure::of_block(run, scope.partition));
+        }
+        Cause::Single(decision)
     }
 
     pub(crate) fn of_change(runs: [&Timeline; 2], comparison: &Comparison, scope: Scope) -> Cause {
@@ -157,6 +170,12 @@ fn of_run(run: &Timeline, assessment: &Assessment, scope: Scope) -> Option<Decis
         return failover::of_run(run, assessment.worst_harm()?);
     }
     match assessment.worst_harm() {
+        Some(Measure::WithoutWrites)
+            if assessment.writes.waits_for.is_some_and(WaitsFor::is_overload)
+                && run.last().traffic().slowdowns().any(|slowdown| slowdown.is_expiring) =>
+        {
+            backpressure::of_slowdown(run)
+        }
         Some(harm) => measure::of_run(run, harm, scope),
         None if assessment.outcome.without_writes >= OUTAGE_MS => {
             outage::of_run(run, Measure::WithoutWrites, scope.partition)

@@ -92,6 +92,7 @@ fn settings_behind(question: Option<Question>) -> &'static [Setting] {
         Some(Question::FailedRecord) => &[DeadLetter],
         Some(Question::Rebalance) => &[Assignor, GroupProtocol, StaticMembership, MaxPollRecords],
         Some(Question::Parallelism) => &[Consumers, KeyOrder],
+        Some(Question::Backpressure) => &[Acks],
         // Timeouts, controllers and the offsets topic are part of a scenario's text.
         Some(Question::Detection | Question::Quorum | Question::Coordinator) => &[],
     }
@@ -120,10 +121,21 @@ pub fn not_replayed(run: &Timeline, cause: &Cause) -> &'static [&'static str] {
         }
         DecisionKind::Group(DeletedUnread | ResetAfterDeletion) => &["retention.ms"],
         DecisionKind::Group(PolledTooLate(_)) => &["max.poll.interval.ms"],
+        DecisionKind::Group(PollsTooSlowly(_)) => &["max.poll.records", "max.poll.interval.ms"],
         DecisionKind::Group(AwaitedSession { .. }) => &["session.timeout.ms"],
         DecisionKind::Group(NotCommitted(_) | CrashedBeforeCommit(_)) => &["app inbox"],
         DecisionKind::Group(Overloaded(_)) => &["partitions", "workers"],
-        _ => &[],
+        DecisionKind::SlowLeader(_) => &["partitions", "network.speed", "disk.speed"],
+        DecisionKind::Group(BrokerTooSlow(_)) => &["network.speed", "disk.speed"],
+        _ => match decision
+            .consequence
+            .as_ref()
+            .map_or(decision.kind, |consequence| consequence.kind)
+        {
+            DecisionKind::BufferFilled => &["buffer.memory", "max.block.ms"],
+            DecisionKind::HadNoMetadata => &["max.block.ms"],
+            _ => &[],
+        },
     }
 }
 

@@ -116,3 +116,32 @@ fn writes_wait_for_a_broker_once_the_controller_has_shrunk_the_isr() {
     );
     assert!(storyboard.result_sentence(Lang::En).contains("until a broker returns"));
 }
+
+#[test]
+fn each_harm_of_a_load_has_its_cause() {
+    for (lines, words) in [
+        (
+            ";topic t rf=3 min.insync.replicas=3;traffic 1MB/s producers=1;wait 5s;stop 2 clean;wait 1min;start 2;wait 1min",
+            "filled buffer.memory",
+        ),
+        (
+            "network.speed=15MB/s;topic t rf=1;group t consumers=1;consume from 0;traffic 10MB/s;wait 1h",
+            "as fast as the network and the disk of broker 0",
+        ),
+        (
+            ";topic t rf=3 partitions=2;group t consumers=2 each=10ms;traffic 500/s to t;wait 10min;stop g1 crash;wait 2min",
+            "Consumer 1 crashed before it committed",
+        ),
+        (
+            ";topic t rf=3;preload name=old size=20MB;group t consumers=1 each=1s auto.offset.reset=earliest;wait 200s",
+            "longer than max.poll.interval.ms",
+        ),
+        // Broker 2 could append its own partitions, if it did not have to fetch the others.
+        (
+            ";topic t partitions=3 rf=3;network-speed 2 5MB/s;traffic 10MB/s to t producers=50;wait 10min",
+            "waited for broker 2",
+        ),
+    ] {
+        assert_cause(&alone(lines), words);
+    }
+}

@@ -7,7 +7,7 @@ use highwater_phrase::{
 use highwater_protocol::lag::Millis;
 use highwater_scenario::outcome::{ByteOutcome, GroupBytes, RunOutcome, SlowedWrites};
 
-use super::Unit::{Boolean, Bytes, Copies, Duration, Latency, Partitions, Rate, Records};
+use super::Unit::{Boolean, Bytes, Copies, Duration, Keys, Latency, Partitions, Rate, Records};
 use super::{Assessment, LONG_OUTAGE_MS, LONG_WAIT_MS, OUTAGE_MS, Outages, Value, times_differ};
 
 /// The kinds of harm, the worst last.
@@ -124,7 +124,8 @@ measures! {
     /// Writes of running traffic that are buffered or in flight at the end.
     Waiting = "waiting", Context, IfAny, words::waiting,
         |run| {
-            let records = run.outcome.unknown.saturating_sub(run.timed_out);
+            let is_counted = run.bytes().record_size.is_none();
+            let records = if is_counted { run.outcome.unknown.saturating_sub(run.timed_out) } else { 0 };
             run.sized(records, run.bytes().unknown - run.bytes().timed_out).filter(|_| run.is_live)
         };
     /// Records that the leader's log has more than once, or some replica's if there is no leader.
@@ -138,6 +139,13 @@ measures! {
     /// How many of several partitions were stopped together for half of the time without writes.
     StoppedPartitions = "stoppedPartitions", Cost, Never, words::stopped_partitions,
         |run| Partitions.of(run.stopped_partitions?);
+    /// How many keys the records of the traffic have, if their topic has several partitions. With 0, the producer chooses
+    /// the partitions.
+    Keys = "keys", Context, Always, capacity::keys,
+        |run| Keys.of(run.partitioning?.keys());
+    /// The time in which the application was blocked in `send()`, because `buffer.memory` was full or it had no metadata.
+    Blocked = "blocked", ServiceHarm, IfAny, capacity::blocked,
+        |run| Duration.of(run.outcome.blocked.map_or(0, |blocked| blocked.time));
     /// The time in which some partition had no running leader, from the crash on.
     WithoutLeader = "withoutLeader", Cost, Always, text(Label::OutcomeWithoutLeader),
         |run| Duration.of(run.outcome.without_leader);
@@ -236,6 +244,12 @@ measures! {
     /// adds nothing. In that case, or without a coordinator, a list of figures shows a dash instead of 0.
     Lag = "lag", Context, Always, tradeoffs::lag,
         |run| run.sized(run.outcome.lag?, run.group_bytes().lag);
+    /// The same in Kafka's records, if the traffic is given in bytes.
+    LagRecords = "lagRecords", Context, IfAny, capacity::lag_records,
+        |run| Records.of(run.outcome.group_bytes?.lag_records).filter(|_| run.bytes().record_size.is_none());
+    /// For how long the oldest committed record that a group has yet to process has waited, if that group does not keep up.
+    LagTime = "lagTime", Context, IfAny, capacity::lag_time,
+        |run| run.of_groups(Duration.of(run.waits.lag_time));
     /// At the end, committed records wait for a group that has no running consumer.
     GroupStopped = "groupStopped", ServiceHarm, Never, words::group_stopped,
         |run| run.of_groups(Boolean.of(run.waits.stopped.is_some()));
@@ -261,16 +275,22 @@ measures! {
         |run| Rate.of(run.slowed()?.rate_drop());
     /// The rate at which the leaders appended the traffic at that time.
     AchievedRate = "achievedRate", Context, Always, capacity::achieved_rate,
-        |run| Rate.of(run.bytes().slowed?.achieved_rate);
+        |run| Rate.of(run.bytes().slowed.filter(|slowed| slowed.rate_drop() > 0)?.achieved_rate);
     /// The rate at which the application wanted to write at that time.
     OfferedRate = "offeredRate", Context, Always, capacity::offered_rate,
-        |run| Rate.of(run.bytes().slowed?.offered_rate);
+        |run| Rate.of(run.bytes().slowed.filter(|slowed| slowed.rate_drop() > 0)?.offered_rate);
     /// Writes that reached `delivery.timeout.ms` in the buffers of slowed producers. Those that expired in flight are unknown.
     Expired = "expired", ServiceHarm, IfAny, capacity::expired,
-        |run| Bytes.of(run.slowed()?.expired);
-    /// What the application could not write because those buffers were full, and what they held when the producers crashed.
+        |run| run.sized(0, run.slowed()?.expired);
+    /// The writes that fell due while `send()` was blocked, and what slowed producers held when they crashed.
     NeverSent = "neverSent", ServiceHarm, IfAny, capacity::never_sent,
-        |run| Bytes.of(run.slowed()?.never_sent);
+        |run| match run.slowed() {
+            Some(slowed) => run.sized(0, slowed.never_sent),
+            None => Some(run.outcome.blocked.map_or(Amount::Records(0), |blocked| blocked.unsent_amount()).into()),
+        };
+    /// Writes that failed because `send()` was blocked for `max.block.ms`.
+    SendTimeouts = "sendTimeouts", ServiceHarm, IfAny, capacity::send_timeouts,
+        |run| Records.of(run.outcome.blocked.map_or(0, |blocked| blocked.timeouts));
     /// A controller that lacks committed metadata was elected. The run ends there, so its other numbers are not compared. The
     /// records of forgotten partitions count as lost.
     MetadataLost = "clusterMetadataLost", RecordHarm, IfAny, metadata::lost,
@@ -382,10 +402,13 @@ impl Assessment {
         self.outcome.group_bytes.unwrap_or_default()
     }
 
-    /// The bytes in a run with sizes, unless these records have none.
+    /// An amount in the unit of the traffic, unless these records have no size.
     fn sized(&self, records: u32, bytes: u64) -> Option<Value> {
-        let has_size = self.outcome.bytes.is_some() && (bytes > 0 || records == 0);
-        if has_size { Bytes.of(bytes) } else { Records.of(records) }
+        match self.outcome.bytes {
+            Some(ByteOutcome { record_size: None, .. }) if records == 0 => Bytes.of(bytes),
+            Some(outcome) => Some(outcome.amount(records, bytes).into()),
+            None => Records.of(records),
+        }
     }
 
     fn of_groups(&self, value: Option<Value>) -> Option<Value> {

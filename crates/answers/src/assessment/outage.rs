@@ -140,7 +140,9 @@ pub enum WaitsFor {
 
 impl WaitsFor {
     /// Whether the writes are too fast for a leader or its followers.
-    pub(crate) fn is_overload(self) -> bool {
+    #[doc(hidden)]
+    #[must_use]
+    pub fn is_overload(self) -> bool {
         matches!(self, WaitsFor::LowerWriteRate | WaitsFor::FasterLeader)
     }
 

@@ -32,6 +32,8 @@ pub enum Unit {
     #[doc(hidden)]
     #[serde(rename = "bytes/s")]
     Rate,
+    #[doc(hidden)]
+    Keys,
 }
 
 impl Unit {
@@ -48,13 +50,21 @@ pub struct Value {
     pub unit: Unit,
 }
 
+impl From<Amount> for Value {
+    fn from(amount: Amount) -> Value {
+        let unit = if let Amount::Bytes(_) = amount { Unit::Bytes } else { Unit::Records };
+        Value { number: amount.number(), unit }
+    }
+}
+
 impl Value {
     /// `1,024`, `1.5 GB`, `9.8 s` or `3×`
     #[must_use]
     pub fn text(self, lang: Lang) -> String {
         match (self.unit, self.number) {
             (Unit::Bytes, bytes @ 1..) => capacity::size(bytes),
-            (Unit::Records | Unit::Partitions | Unit::Bytes, count) => grouped(count),
+            (Unit::Keys, 0) => capacity::no_keys(lang),
+            (Unit::Records | Unit::Partitions | Unit::Keys | Unit::Bytes, count) => grouped(count),
             (Unit::Rate, rate) => capacity::speed(rate),
             (Unit::Duration, time) => duration(lang, time),
             (Unit::Latency, time) => ack_latency(lang, time),
@@ -82,7 +92,7 @@ impl Value {
             Unit::Duration => times_differ(self.number, other.number),
             Unit::Latency => self.differs_by_a_quarter(other),
             Unit::Bytes | Unit::Rate => capacity::size(self.number) != capacity::size(other.number),
-            Unit::Records | Unit::Copies | Unit::Partitions | Unit::Boolean => {
+            Unit::Records | Unit::Copies | Unit::Partitions | Unit::Keys | Unit::Boolean => {
                 self.number != other.number
             }
         }

@@ -49,6 +49,8 @@ pub(crate) struct ReaderWaits {
     pub(super) behind: Option<ReaderWait>,
     /// The next slowest of those groups.
     pub(super) also_behind: Option<ReaderWait>,
+    /// The age of the oldest committed record that waits for a group with a lag.
+    pub(super) lag_time: Millis,
     /// The mean wait for the groups. A run with sizes has none, because its records stand for unequal numbers of writes.
     pub(super) mean: Option<Millis>,
 }
@@ -82,6 +84,11 @@ impl ReaderWaits {
                 .filter(|waits| waits.is_stopped && judge(waits).has_lag())
                 .count() as u32,
             after_commit: groups().map(|waits| waits.longest_after_commit).max().unwrap_or(0),
+            lag_time: groups()
+                .filter(|waits| judge(waits).has_lag())
+                .filter_map(|waits| waits.backlog_age)
+                .max()
+                .unwrap_or(0),
             mean: if clusters.has_sizes() { None } else { total.checked_div(count) },
         }
     }

@@ -176,9 +176,9 @@ impl Assessment {
     /// The value of a measure as a clause.
     #[must_use]
     pub fn describe(&self, measure: Measure, lang: Lang) -> String {
-        if let Some(clause) =
-            self.describe_effect(measure, lang).or_else(|| self.describe_wait(measure, lang))
-        {
+        let of_consumers =
+            self.describe_effect(measure, lang).or_else(|| self.describe_wait(measure, lang));
+        if let Some(clause) = of_consumers.or_else(|| self.describe_block(measure, lang)) {
             return clause;
         }
         let number = self.number(measure);
@@ -204,9 +204,8 @@ impl Assessment {
             {
                 capacity::writes_pile_up_at_leader(lang)
             }
-            (Measure::WithoutWrites, _) => {
-                words::writes_stop(lang, self.writes.extent(&time, lang))
-            }
+            (Measure::WithoutWrites, _) => self
+                .with_partitioning(words::writes_stop(lang, self.writes.extent(&time, lang)), lang),
             (Measure::WithoutReads, _) if self.reads.cause == Some(OutageCause::BelowMinimum) => {
                 words::minimum_blocks_reads(
                     lang,
@@ -279,8 +278,6 @@ impl Assessment {
                 self.figure(Measure::AchievedRate, lang),
                 self.slowed_time(lang),
             ),
-            (Measure::Expired, _) => capacity::bytes_expired(lang, capacity::size(number)),
-            (Measure::NeverSent, _) => capacity::bytes_never_sent(lang, capacity::size(number)),
             (Measure::AckTime, _) if self.setup.acks == Acks::None => {
                 capacity::waits_in_buffer(lang, figure)
             }
@@ -311,7 +308,11 @@ impl Assessment {
     #[must_use]
     pub fn records_result(&self, details: Details<'_>) -> RecordsResult {
         let outcome = &self.outcome;
-        match (self.lost_logs, outcome.lost) {
+        let lost = match self.amount(Measure::Lost) {
+            Amount::Records(count) => count,
+            Amount::Bytes(_) => outcome.lost,
+        };
+        match (self.lost_logs, lost) {
             _ if self.loses_metadata() => RecordsResult::MetadataLost,
             (_, 0) if let Some(harm) = self.harms(Harm::Records).next() => {
                 RecordsResult::OtherHarm(harm)
@@ -324,7 +325,7 @@ impl Assessment {
             (LostLogs::Some, _) => RecordsResult::PartitionLost,
             (LostLogs::None, count) if self.loses_without_ack => RecordsResult::SentLost(count),
             (LostLogs::None, count)
-                if outcome.has_failed_over() && count == outcome.missing_in_target() =>
+                if outcome.has_failed_over() && outcome.lost == outcome.missing_in_target() =>
             {
                 RecordsResult::MissingInTarget(count)
             }

@@ -84,7 +84,7 @@ impl History {
                 Term::ReadBy,
                 or(
                     subject.events().filter_map(|it| read(subject, it)).collect(),
-                    Statement::NotRead,
+                    partly_read(subject).unwrap_or(Statement::NotRead),
                 ),
             ),
             (Term::GoneFrom, or(removals, Statement::NotRemoved)),
@@ -127,6 +127,12 @@ fn committed(subject: &RecordSubject<'_>) -> Entry {
         if was_committed { Statement::Preloaded } else { Statement::NotCommitted },
         None,
     ))
+}
+
+/// No event says that a consumer is in the middle of a record that stands for many.
+fn partly_read(subject: &RecordSubject<'_>) -> Option<Statement> {
+    let mut begun = subject.state.groups().flat_map(|group| group.records_in_progress());
+    begun.find(|(_, record)| subject.contains(*record)).map(|(member, _)| Statement::Polled(member))
 }
 
 fn read(subject: &RecordSubject<'_>, event: &Event) -> Option<Entry> {

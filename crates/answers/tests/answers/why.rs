@@ -58,6 +58,10 @@ fn is_a_deed(fact: &Fact) -> bool {
             | Fact::ProducersSlowed { .. }
             | Fact::LeaderSaturated { .. }
             | Fact::ProducersCaughtUp { .. }
+            | Fact::BufferFull { .. }
+            | Fact::SendAwaitsMetadata
+            | Fact::SendTimedOut { .. }
+            | Fact::SendResumed
             | Fact::MirrorStopped { .. }
             | Fact::MirrorLinkCut { .. }
             | Fact::MirrorLinkHealed { .. }

@@ -143,7 +143,18 @@ impl Broker {
                 if turn.hosts.remote.0.withholds(&replica.log, position) {
                     return Err(ErrorCode::UnknownServerError);
                 }
-                let entries = read::readable(&replica.log, last_stable, reader, position)?;
+                let mut entries = read::readable(&replica.log, last_stable, reader, position)?;
+                let reads = &turn.hosts.storage.0.reads;
+                if !reads.is_empty()
+                    && let Some(read) =
+                        reads.get(&(ledger.subscriber(request.member.0), request.partition))
+                {
+                    if read.is_out_of_range && read.offset == position {
+                        return Err(ErrorCode::OffsetOutOfRange);
+                    }
+                    entries =
+                        &entries[..read.fetchable(position, entries, &ledger.sizes.0) as usize];
+                }
                 let aborted = match request.isolation {
                     Isolation::ReadCommitted => stable::aborted(ledger, &replica.log),
                     Isolation::ReadUncommitted => Vec::new(),
@@ -165,7 +176,7 @@ impl Broker {
     }
 
     /// Looks again at consumers that wait for this partition.
-    pub(super) fn wake_consumers(&mut self, partition: PartitionId, turn: &mut Turn<'_>) {
+    pub(crate) fn wake_consumers(&mut self, partition: PartitionId, turn: &mut Turn<'_>) {
         for request in std::mem::take(&mut self.parked_consumers) {
             if request.partition == partition {
                 self.on_consumer_asks(request, turn);

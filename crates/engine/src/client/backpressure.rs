@@ -1,14 +1,14 @@
 //! Sends the writes of slowed producers from their buffer, one record at a time.
 
-use highwater_protocol::PartitionId;
-use highwater_protocol::bandwidth::bytes_in;
+use highwater_protocol::bandwidth::{bytes_in, time_for};
 use highwater_protocol::lag::Millis;
+use highwater_protocol::{BrokerId, PartitionId};
 
 use super::producer::Producer;
 use super::timeouts::delivery_timeout;
 use crate::effects::ClientTimer;
 use crate::event::Fact;
-use crate::ledger::RECORDS_MAX;
+use crate::ledger::{BatchId, RECORDS_MAX};
 use crate::traffic::Slowdown;
 use crate::turn::Turn;
 
@@ -24,7 +24,7 @@ impl Producer {
         let Some((bytes, buffer)) = size.zip(traffic.buffers.0.get_mut(&partition)) else {
             return self.buffer_record(partition, size, turn.now, turn);
         };
-        buffer.write(bytes, turn.now, &mut traffic.shortfall.0);
+        buffer.write(bytes, turn.now);
         if buffer.next_at.is_none() {
             buffer.next_at = Some(turn.now);
             if let Some(slowdown) =
@@ -51,7 +51,7 @@ impl Producer {
         }
         let buffer = traffic.buffers.0.get_mut(&partition);
         let Some(buffer) = buffer.filter(|buffer| buffer.next_at == Some(turn.now)) else { return };
-        let client = traffic.streams.get(&partition).and_then(|stream| stream.client);
+        let client = traffic.open_batches.get(&partition).and_then(|batch| batch.client);
         if let Some(timeout) = delivery_timeout(client, turn) {
             buffer.expire(timeout, turn.now, &mut traffic.shortfall.0);
         }
@@ -60,7 +60,10 @@ impl Producer {
         // A follower for which the producers wait must not fall behind by this record.
         let waits_for_leader = buffer.slowest.is_some_and(|slowest| slowest.is_leader);
         let arriving = if waits_for_leader { 0 } else { turn.hosts.storage.0.arriving(partition) };
-        let room = (buffer.record_size * 5 / 4).saturating_sub(arriving);
+        let leader = self.metadata.leader(partition).and_then(|known| known.leader);
+        let busy_until = leader.and_then(|leader| traffic.busy_until.0.get(&leader));
+        let is_busy = busy_until.is_some_and(|until| turn.now + buffer.interval < *until);
+        let room = if is_busy { 0 } else { (buffer.record_size * 5 / 4).saturating_sub(arriving) };
         let has_caught_up = !buffer.is_slowed()
             && match buffer.slowest {
                 Some(_) => buffer.bytes() <= offered && arriving <= offered / 4,
@@ -84,12 +87,9 @@ impl Producer {
     /// Counts the time until the next record if the traffic is below its offered rate, and keeps the worst rates.
     fn note_write_rate(&mut self, now: Millis, next: Millis) {
         let traffic = &mut self.traffic.0;
-        let offered: u64 = traffic.offered_loads().map(|load| load.rate).sum();
-        let missing: u64 =
-            traffic.slowdowns().map(|slowdown| slowdown.offered - slowdown.rate).sum();
-        let Some(slowest) = traffic.slowdowns().min_by_key(|slowdown| slowdown.rate) else {
-            return;
-        };
+        let (offered, missing) = traffic.offered_and_missing_rate();
+        let slowest = traffic.slowdowns().min_by_key(|slowdown| slowdown.rate);
+        let Some(slowest) = slowest.filter(|_| missing > 0) else { return };
         let worst = &mut traffic.shortfall.0;
         worst.time += next.saturating_sub(worst.counted_until.max(now));
         worst.counted_until = worst.counted_until.max(next);
@@ -97,6 +97,48 @@ impl Producer {
             (worst.offered_rate, worst.achieved_rate) = (offered, offered.saturating_sub(missing));
             worst.limited_by = Some(slowest.limited_by);
         }
+    }
+
+    /// Reserves a leader's network and disk for a batch of traffic. Returns false if the leader is still busy with earlier
+    /// ones, as it is with the backlog of an outage.
+    pub(super) fn reserve_leader(
+        &mut self,
+        leader: BrokerId,
+        id: BatchId,
+        turn: &mut Turn<'_>,
+    ) -> bool {
+        let batch = turn.ledger.batch(id);
+        let (traffic, partition) = (&mut self.traffic.0, batch.partition);
+        traffic.awaiting_leader.0.remove(&partition);
+        let Some(limit) = turn.hosts.append_limit(leader) else { return true };
+        // A retry does not wait for its own first attempt.
+        if traffic.last_reserved.0.get(&partition) == Some(&(leader, id)) {
+            return true;
+        }
+        let load = traffic.loads().find(|load| load.partition == partition);
+        // A simulated record stands for the writes of the interval that it begins.
+        let lead = load.map_or(1_000, |load| load.interval);
+        let busy_until = traffic.busy_until.0.get(&leader).copied().unwrap_or(0).max(turn.now);
+        if turn.now + lead < busy_until {
+            traffic.awaiting_leader.0.insert(partition);
+            // Running traffic tries again with each write.
+            if traffic.running().next().is_none() {
+                turn.remind(busy_until - lead, ClientTimer::Again);
+            }
+            return false;
+        }
+        // Kafka's batches are small, so a leader that rejects them or has them already does not get the whole backlog.
+        let storage = &turn.hosts.storage.0;
+        let is_appended = load.is_none()
+            || storage.appends.contains_key(&(leader, partition))
+            || storage.admitting_leaders.get(&partition) == Some(&leader);
+        if is_appended && batch.appends.iter().all(|append| append.broker != leader) {
+            let rate = storage.rate_for_backlog(leader, limit.rate);
+            let time = time_for(turn.ledger.batch_size(batch), rate).unwrap_or(0);
+            traffic.busy_until.0.insert(leader, busy_until + time);
+            traffic.last_reserved.0.insert(partition, (leader, id));
+        }
+        true
     }
 
     pub(super) fn discard_buffers(&mut self) {

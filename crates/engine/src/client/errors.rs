@@ -31,6 +31,8 @@ impl WriteError {
 pub enum FinalError {
     /// `delivery.timeout.ms` has passed.
     Expired,
+    /// `send()` has waited for metadata for `max.block.ms`.
+    Blocked,
     /// The error is not retriable, or no retry was left.
     Error(WriteError),
 }

@@ -44,6 +44,7 @@ impl Producer {
         }
         self.metadata = ClientMetadata::default();
         self.errors = RecentErrors::default();
+        self.blocked_writes.0 = None;
         self.is_down = true;
     }
 

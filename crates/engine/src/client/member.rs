@@ -11,6 +11,7 @@ mod handover;
 mod joining;
 mod lifecycle;
 mod lost;
+mod sizes;
 mod workers;
 
 use std::hash::{Hash, Hasher};
@@ -34,9 +35,11 @@ use crate::image::MetadataImage;
 use crate::network::Message;
 use crate::table::{Rare, SmallMap};
 use crate::turn::Turn;
+use crate::wait_log::Subscriber;
 use commits::CommitSent;
 pub(crate) use joining::AssignedPartition;
 use lifecycle::Closing;
+use sizes::Part;
 
 /// A partition that a consumer reads.
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
@@ -85,6 +88,8 @@ pub struct PolledRecord {
     failed: Rare<u32>,
     /// Whether the member has given up the partition since.
     is_late: bool,
+    /// `None` if the record has no size.
+    pub(crate) part: Rare<Option<Part>>,
 }
 
 /// What a consumer has to tell the group's coordinator.
@@ -141,6 +146,8 @@ pub struct GroupConsumer {
     /// Whether the coordinator can't write its commits. Retries are not simulated until one can succeed.
     is_rejected: bool,
     polled: Millis,
+    /// The time since then that the nodes' clock does not show.
+    skipped_since_poll: Rare<Millis>,
     commits: Vec<CommitSent>,
     /// When it commits by itself.
     auto_commit: Millis,
@@ -178,6 +185,7 @@ impl GroupConsumer {
             commit_deadline: None,
             is_rejected: false,
             polled: 0,
+            skipped_since_poll: Rare(0),
             commits: Vec::new(),
             auto_commit: AUTO_COMMIT_INTERVAL,
             again: None,
@@ -214,8 +222,10 @@ impl GroupConsumer {
 
     /// Each record takes so much longer from now on, the one in hand as well.
     pub(crate) fn slow_down(&mut self, extra: Millis, turn: &mut Turn<'_>) {
+        let workers = self.workers();
         for task in &mut self.work {
-            task.done_at = task.done_at.map(|at| turn.now.max(at - self.slow + extra));
+            let [former, new] = [self.slow, extra].map(|slow| task.time(slow, workers));
+            task.done_at = task.done_at.map(|at| turn.now.max((at + new).saturating_sub(former)));
         }
         self.slow = extra;
         self.go_on(turn);
@@ -235,7 +245,11 @@ impl GroupConsumer {
             }
         }
         self.close(turn);
-        let is_late = polls_too_late(self.polled, turn.now, group.max_poll_interval);
+        let is_late = polls_too_late(
+            self.polled,
+            turn.now + self.skipped_since_poll.0,
+            group.max_poll_interval,
+        );
         if self.generation.is_some() && self.is_busy(turn.now) && is_late {
             // Its heartbeats end; a static member of the classic protocol says nothing.
             self.generation = None;
@@ -259,7 +273,7 @@ impl GroupConsumer {
     /// The time since the last poll of a member of the group that can't poll now.
     pub(crate) fn busy_for(&self, now: Millis) -> Option<Millis> {
         let is_at_risk = self.is_up && self.generation.is_some() && self.is_busy(now);
-        is_at_risk.then(|| now.saturating_sub(self.polled))
+        is_at_risk.then(|| (now + self.skipped_since_poll.0).saturating_sub(self.polled))
     }
 
     /// Whether the member has fetched records of a partition that it has not finished.
@@ -269,7 +283,8 @@ impl GroupConsumer {
     }
 
     fn set_alarm(&mut self, turn: &mut Turn<'_>) {
-        let deadline = self.polled + self.config.max_poll_interval + 1;
+        let deadline = (self.polled + self.config.max_poll_interval + 1)
+            .saturating_sub(self.skipped_since_poll.0);
         let deadline =
             Some(deadline).filter(|_| self.is_busy(turn.now) && self.generation.is_some());
         let done_at = self.work.iter().filter_map(|task| task.done_at).min();
@@ -300,7 +315,7 @@ impl GroupConsumer {
         if self.is_busy(turn.now) {
             return false;
         }
-        self.polled = turn.now;
+        (self.polled, self.skipped_since_poll.0) = (turn.now, 0);
         // What it has committed is to be known before somebody begins there (KAFKA-14196).
         if self.must_join && !self.waits_for_commit(turn.now) {
             self.join_again(group, turn);
@@ -327,38 +342,33 @@ impl GroupConsumer {
         let member = self.id.consumer;
         let most = group.queue.map_or(self.poll_limit, |most| most.min(POLL_RECORDS_MAX));
         let mut left = self.poll_limit as usize;
-        let mut got = false;
-        for (id, reading) in self.reading.iter_mut().filter(|(_, reading)| !reading.is_paused) {
-            let room = (most as usize)
-                .saturating_sub(self.work.len())
-                .min(reading.buffered.len())
-                .min(left);
-            let Some(from) = reading.position.filter(|_| 0 < room) else { continue };
-            for (place, Entry { record, epoch }) in (0..).zip(reading.buffered.drain(..room)) {
-                reading.validation.epoch = Some(epoch);
-                if record != RecordId::GAP {
-                    let offset = from.plus(place);
-                    let (partition, since) = (*id, Since(turn.now));
-                    let (done_at, failed) = (None, Rare(0));
-                    let task = PolledRecord {
-                        partition,
-                        offset,
-                        record,
-                        since,
-                        done_at,
-                        wait: None,
-                        failed,
-                        is_late: false,
-                    };
-                    self.work.push(task);
+        // Without a time for each record, nothing depends on how many records a simulated one stands for.
+        let counts_sizes = self.time_per_record() > 0;
+        let (subscriber, mut got) = (Subscriber::Group(self.group), false);
+        for (&partition, reading) in
+            self.reading.iter_mut().filter(|(_, reading)| !reading.is_paused)
+        {
+            let Some(from) = reading.position else { continue };
+            let mut room = (most as usize).saturating_sub(self.work.len());
+            let mut to = from;
+            for &Entry { record, epoch } in &reading.buffered {
+                if room == 0 || left == 0 {
+                    break;
                 }
+                reading.validation.epoch = Some(epoch);
+                let task = PolledRecord::new(subscriber, partition, to, record, turn);
+                let count = if counts_sizes { task.polled_records() } else { 1 };
+                (room, left) = (room - count.min(1), left.saturating_sub(count));
+                self.work.extend((record != RecordId::GAP).then_some(task));
+                to = to.next();
             }
-            let to = from.plus(room as u32);
-            reading.position = Some(to);
-            (got, left) = (true, left - room);
-            turn.fact(Fact::Polled { member, partition: *id, from, to });
+            if from < to {
+                reading.buffered.drain(..(to.0 - from.0) as usize);
+                (reading.position, got) = (Some(to), true);
+                turn.fact(Fact::Polled { member, partition, from, to });
+            }
         }
-        got
+        got || !turn.hosts.storage.0.reads.is_empty() && self.poll_part(turn)
     }
 
     /// Takes a broker's message.

@@ -15,6 +15,7 @@ use super::metadata::ClientMetadata;
 use super::numbering::Numbering;
 use crate::command::Command;
 use crate::command::{Node, Produce};
+use crate::config::ClusterConfig;
 use crate::effects::ClientTimer;
 use crate::event::Fact;
 use crate::idempotence::Idempotence;
@@ -93,6 +94,8 @@ pub struct Producer {
     pub(crate) errors: RecentErrors,
     /// The first record after each change of its settings during traffic. That takes a new `KafkaProducer`.
     pub(crate) replaced_at: Rare<Vec<RecordId>>,
+    /// While the producer has no metadata, the writes whose calls of `send()` wait for it.
+    pub(super) blocked_writes: Rare<Option<Vec<BatchId>>>,
 }
 
 /// How many batches wait for a broker, or at all.
@@ -112,8 +115,9 @@ impl Producer {
     pub(crate) fn conflicts_with_idempotence(&self, command: &Command) -> bool {
         let (acks, retries) = match command {
             Command::SetIdempotence(Idempotence::On) => {
-                let mut running = self.traffic.0.streams.values().filter(|it| it.is_running);
-                return running.any(|it| !sender::allows_idempotence(it.settings.acks, it.retries));
+                let mut plans = self.traffic.0.running_sources().map(|source| source.plan);
+                return plans
+                    .any(|plan| !sender::allows_idempotence(plan.traffic.acks, plan.retries));
             }
             // Its `retries` is 0 unless it is given, which is not a producer's setting.
             Command::Produce(write) => (write.acks, None),
@@ -154,7 +158,8 @@ impl Producer {
             transaction.and_then(|id| self.accumulator.instance_of(id)).unwrap_or(instance);
         let queue = self.accumulator.queue_for(instance, partition, &mut self.numbering);
         self.accumulator.queues[queue].queued.push_back(id);
-        let deadline = instance.delivery_timeout(turn).map(|timeout| turn.now + timeout);
+        let timeout = self.block_for_metadata(id, turn).or(instance.delivery_timeout(turn));
+        let deadline = timeout.map(|timeout| turn.now + timeout);
         self.pending.insert(id, PendingProduce::new(wish.retries, wish.at, turn.now, deadline));
         if let Some(transaction) = transaction
             && let Err(error) = join_transaction(id, transaction, turn)
@@ -188,15 +193,20 @@ impl Producer {
 
     /// Where a key's records go, of the topic's partitions that the producer has heard of.
     fn partition_of(&self, key: &str, first: PartitionId, turn: &Turn<'_>) -> Option<PartitionId> {
-        let number = partition_of_key(key.as_bytes(), self.known_partitions(first, turn))?;
+        let number = partition_of_key(key.as_bytes(), self.known_partitions(first, turn.config))?;
         Some(PartitionId(first.0 + number as u16))
     }
 
     /// How many partitions of a topic the producer has heard of.
-    pub(super) fn known_partitions(&self, first: PartitionId, turn: &Turn<'_>) -> u32 {
-        let slots = turn.config.partition(first).map_or(0, |(topic, _)| topic.assignments.len());
+    pub(crate) fn known_partitions(&self, first: PartitionId, config: &ClusterConfig) -> u32 {
+        let slots = config.partition(first).map_or(0, |(topic, _)| topic.assignments.len());
         let ids = (first.0..first.0 + slots as u16).map(PartitionId);
         ids.filter(|id| self.metadata.leader(*id).is_some()).count() as u32
+    }
+
+    /// Whether the producer's metadata says that a partition has no leader.
+    pub(crate) fn lacks_leader(&self, partition: PartitionId) -> bool {
+        self.metadata.leader(partition).is_some_and(|known| known.leader.is_none())
     }
 
     pub(super) fn refresh_metadata(&mut self, turn: &mut Turn<'_>) {
@@ -227,6 +237,7 @@ impl Producer {
         for (partition, KnownLeader { leader, epoch }) in self.metadata.on_answer(image, turn) {
             turn.fact(Fact::LeaderLearned { client, partition, leader, epoch });
         }
+        self.resume_blocked_writes(turn);
         self.pump(turn);
     }
 
@@ -278,9 +289,7 @@ impl Producer {
             ClientTimer::Disconnected { batch, attempt } => {
                 self.unanswered((batch, attempt), ErrorCode::NetworkException, turn);
             }
-            ClientTimer::DeliveryTimeout(batch) => {
-                self.abandon(batch, ErrorCode::RequestTimedOut, turn)
-            }
+            ClientTimer::DeliveryTimeout(batch) => self.expire(batch, turn),
             // The transaction coordinator handles it.
             ClientTimer::TransactionTimeout(_) => {}
             ClientTimer::BrokerGone(broker) => self.disconnected(broker, turn),

@@ -54,8 +54,12 @@ impl Consumer {
 
     fn receive(&mut self, offset: Offset, entry: Entry, turn: &mut Turn<'_>) {
         let (partition, record) = (self.partition, entry.record);
+        let read = turn.hosts.storage.0.reads.get_mut(&(Subscriber::Consumer, partition));
+        let before =
+            read.map(|read| read.poll(offset, turn.ledger.size_of(record))).unwrap_or_default();
         if !self.has_read(record, turn.ledger) {
-            let wait = turn.ledger.wait_so_far(Subscriber::Consumer, partition, record, turn.now);
+            let wait =
+                turn.ledger.wait_so_far(Subscriber::Consumer, partition, record, before, turn.now);
             let finished =
                 FinishedRecord { partition, offset, record, wait, finished_at: turn.now };
             turn.ledger.wait_log_mut(Subscriber::Consumer).finished.push(finished);

@@ -72,7 +72,10 @@ impl Producer {
         };
         self.errors.on_leader_reached(self.accumulator.queues[queue].partition);
         let is_next = self.accumulator.is_next(queue, batch, turn.ledger);
-        let request = is_next.then(|| self.accumulator.request_for(queue, to, turn.now)).flatten();
+        let request = is_next
+            .then(|| self.accumulator.request_for(queue, to, turn.now))
+            .flatten()
+            .filter(|_| !turn.ledger.has_sizes() || self.reserve_leader(to, batch, turn));
         let state = &mut self.accumulator.queues[queue];
         let (Some(request), Some(pending)) = (request, self.pending.get_mut(&batch)) else {
             state.is_blocked = true;
@@ -109,6 +112,9 @@ impl Producer {
         leader: Option<BrokerId>,
         turn: &mut Turn<'_>,
     ) -> Result<BrokerId, ErrorCode> {
+        if self.is_blocked(batch) {
+            return Err(ErrorCode::NetworkException);
+        }
         let at = self.pending.get(&batch).and_then(|pending| pending.at);
         let to = at.or(leader).ok_or(ErrorCode::LeaderNotAvailable)?;
         let can_reach = match at {

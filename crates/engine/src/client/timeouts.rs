@@ -50,6 +50,11 @@ fn delivery_timeout_in(
 }
 
 impl Cluster {
+    /// The delivery timeout of traffic from a library.
+    pub(crate) fn delivery_timeout_for(&self, client: Option<ClientLibrary>) -> Option<Millis> {
+        delivery_timeout_in(client, &self.config.timings, self.deployment())
+    }
+
     /// The delivery timeout of a batch that the producer holds.
     pub(crate) fn delivery_timeout_of(&self, batch: BatchId) -> Option<Millis> {
         let mut queues = self.producer.accumulator.queues.iter();

@@ -3,47 +3,48 @@
 
 use highwater_protocol::client_library::ClientLibrary;
 use highwater_protocol::group::METADATA_MAX_AGE;
+use highwater_protocol::keyless::{Partitioner, scaled};
 use highwater_protocol::lag::Millis;
 use highwater_protocol::{PartitionId, sender};
 
 use super::accumulator::ProducerInstance;
 use super::producer::{PendingProduce, Producer};
 use crate::effects::ClientTimer;
+use crate::event::Fact;
 use crate::ledger::{BATCH_RECORDS_MAX, RECORDS_MAX};
-use crate::traffic::{NAME_PREFIX, Spread, Stream, Traffic, TrafficPlan};
+use crate::traffic::{NAME_PREFIX, OpenBatch, Producers, RECORD_SIZE, Source, TrafficPlan};
 use crate::turn::Turn;
 
-/// Traffic in bytes writes a record to each partition every second, and at most so many in all.
-const SIZED_RATE_MAX: u32 = 8;
-/// The most records of its batches. A backlog then reaches the leader in parts, as `batch.size` makes it.
+/// The most records with sizes in a batch. A backlog then reaches the leader in parts, as `batch.size` makes it.
 const SIZED_BATCH_MAX: u32 = 8;
 
 impl Producer {
     /// Starts the traffic to a partition, or changes its rate. Traffic to a topic replaces that of all its partitions.
     pub(crate) fn start_traffic(&mut self, plan: TrafficPlan, turn: &mut Turn<'_>) {
-        let TrafficPlan { traffic: mut settings, retries, partitioning, bytes, producers } = plan;
-        let known = self.known_partitions(settings.partition, turn);
-        if bytes.is_some() {
-            // The producer does not know a topic that was just created.
-            let slots =
-                turn.config.partition(settings.partition).map_or(1, |(it, _)| it.assignments.len());
-            let count = if known == 0 { slots as u32 } else { known };
-            settings.rate = partitioning.map_or(1, |_| count.min(SIZED_RATE_MAX));
-        }
+        let first = plan.traffic.partition;
+        let known = self.known_partitions(first, turn.config);
+        // The producer does not know a topic that was just created.
+        let slots = turn.config.partition(first).map_or(1, |(topic, _)| topic.assignments.len());
+        let partitions = if known == 0 { slots as u32 } else { known };
+        let has_sizes = plan.needs_sizes() || turn.hosts.deployment.capacity.0.sizes_all_traffic.0;
+        let partitioner = Partitioner::of(turn.kafka());
+        let mut source = Source::new(plan, partitions, has_sizes, partitioner, turn.now);
+        source.client = self.client;
+        source.set_known(known);
+        let traffic = &mut self.traffic.0;
         // A buffer that has no write yet has the rates of the former traffic.
-        self.traffic.0.buffers.0.retain(|_, buffer| buffer.next_at.is_some());
-        let streams = &mut self.traffic.0.streams;
-        if partitioning.is_some() {
-            let topic = settings.partition.0..settings.partition.0 + known as u16;
-            for stream in streams.values_mut() {
-                stream.is_running &= !topic.contains(&stream.settings.partition.0);
+        traffic.buffers.0.retain(|_, buffer| buffer.next_at.is_some());
+        if plan.partitioning.is_some() {
+            for (partition, other) in traffic.sources.iter_mut() {
+                other.is_running &= !(first.0..first.0 + known as u16).contains(&partition.0);
             }
         }
-        let stream = streams.get_or_insert_with(settings.partition, || Stream::new(settings));
-        (stream.settings, stream.client, stream.retries) = (settings, self.client, retries);
-        (stream.bytes.0, stream.producers.0) = (bytes, producers);
-        stream.spread.0 = partitioning.map(|it| Spread::new(it, settings.partition, known));
-        (stream.is_running, stream.started_at, stream.written) = (true, turn.now, 0);
+        if let Some(former) = traffic.sources.remove(&first) {
+            source.blocking = former.blocking;
+        }
+        traffic.sources.insert(first, source);
+        turn.ledger.note_traffic(plan);
+        self.configure_batch(first, first);
     }
 
     /// Writes the first record of the traffic that has just been started.
@@ -54,52 +55,59 @@ impl Producer {
 
     /// No more records are written; those in the buffer are still delivered.
     pub(crate) fn stop_traffic(&mut self) {
-        self.traffic.0.streams.values_mut().for_each(|stream| stream.is_running = false);
+        self.traffic.0.sources.values_mut().for_each(|source| source.is_running = false);
     }
 
     /// The application writes a record, unless the timer belongs to traffic that was stopped or changed.
-    pub(super) fn write_next(&mut self, partition: PartitionId, turn: &mut Turn<'_>) {
+    pub(super) fn write_next(&mut self, first: PartitionId, turn: &mut Turn<'_>) {
         let is_full = turn.ledger.written_count() + self.traffic.0.buffered() >= RECORDS_MAX;
-        let Some(stream) = self.traffic.0.streams.get_mut(&partition) else { return };
-        if !stream.is_running || stream.next_at() != turn.now {
+        let traffic = &mut self.traffic.0;
+        let Some(source) = traffic.sources.get_mut(&first) else { return };
+        if !source.is_running || source.next_at() != turn.now {
             return;
         }
         if is_full {
-            self.traffic.0.is_full = true;
+            traffic.is_full = true;
             return self.stop_traffic();
         }
-        let (index, size) = (stream.written, stream.record_size());
-        stream.written += 1;
-        let (next, is_spread) = (stream.next_at(), stream.spread.0.is_some());
-        turn.remind(next, ClientTimer::Traffic(partition));
-        let target = if is_spread { self.choose_partition(partition, index, turn) } else { None };
-        self.write_record(target.unwrap_or(partition), size, turn);
+        let (write, next, has_sizes) = (source.write(), source.next_at(), source.has_sizes);
+        turn.remind(next, ClientTimer::Traffic(first));
+        if write.accepted > 0 {
+            source.blocking.end_call();
+        }
+        if source.is_blocked() {
+            let (refused, shortfall) = (write.offered - write.accepted, &mut traffic.shortfall.0);
+            let time = scaled(next - turn.now, source.refused_permille(), 1_000);
+            shortfall.count_blocked(turn.now, time);
+            let max_block = turn.hosts.deployment.producer_buffer.0.max_block();
+            if source.count_blocked(refused, time, max_block, shortfall) && max_block > 0 {
+                turn.fact(Fact::SendTimedOut { time: max_block });
+            }
+        }
+        if write.accepted > 0 {
+            self.configure_batch(write.partition, first);
+            self.write_record(write.partition, has_sizes.then_some(write.accepted), turn);
+        } else if self.lacks_metadata() {
+            self.refresh_metadata(turn);
+        }
         if next / METADATA_MAX_AGE != turn.now / METADATA_MAX_AGE {
             turn.remind(next, ClientTimer::MetadataTooOld);
         }
     }
 
-    /// The partition for a record of a topic's traffic. Its buffer gets the settings of that traffic.
-    fn choose_partition(
-        &mut self,
-        first: PartitionId,
-        index: u32,
-        turn: &Turn<'_>,
-    ) -> Option<PartitionId> {
-        let known = self.known_partitions(first, turn);
-        let streams = &mut self.traffic.0.streams;
-        let source = streams.get_mut(&first)?;
-        let spread = source.spread.0.as_mut()?;
-        if spread.known != known {
-            *spread = Spread::new(spread.partitioning, first, known);
-        }
-        let partition = PartitionId(first.0 + spread.partitioning.partition(index, known) as u16);
-        let settings = (Traffic { partition, ..source.settings }, source.client, source.retries);
-        let target = streams.get_or_insert_with(partition, || Stream::new(settings.0));
-        if !target.is_running {
-            (target.settings, target.client, target.retries) = settings;
-        }
-        Some(partition)
+    /// Gives a partition's open batch the settings of an application's traffic, unless it has traffic of its own.
+    fn configure_batch(&mut self, partition: PartitionId, first: PartitionId) {
+        let traffic = &mut self.traffic.0;
+        let own = traffic.sources.get(&partition).filter(|source| source.is_running);
+        let Some(&Source { plan, client, .. }) = own.or(traffic.sources.get(&first)) else {
+            return;
+        };
+        let (acks, retries, record_bytes) = (plan.traffic.acks, plan.retries, plan.record_bytes());
+        let empty =
+            OpenBatch { acks, client, retries, record_bytes, count: 0, bytes: 0, written: (0, 0) };
+        let batch = traffic.open_batches.get_or_insert_with(partition, || empty.clone());
+        *batch =
+            OpenBatch { count: batch.count, bytes: batch.bytes, written: batch.written, ..empty };
     }
 
     pub(super) fn buffer_record(
@@ -109,14 +117,19 @@ impl Producer {
         written_at: Millis,
         turn: &mut Turn<'_>,
     ) {
-        let Some(stream) = self.traffic.0.streams.get_mut(&partition) else { return };
-        if stream.buffered == 0 {
-            stream.buffered_since = written_at;
-        }
-        stream.buffered += 1;
-        stream.written_at = written_at.max(stream.buffered_since);
-        stream.buffered_bytes.0 += size.unwrap_or(0);
-        if stream.buffered >= size.map_or(BATCH_RECORDS_MAX, |_| SIZED_BATCH_MAX) {
+        let has_avoided_partition = self.traffic.0.has_avoided_partition();
+        let Some(batch) = self.traffic.0.open_batches.get_mut(&partition) else { return };
+        let first = if batch.count == 0 { written_at } else { batch.written.0 };
+        batch.written = (first, written_at.max(first));
+        batch.count += 1;
+        batch.bytes += size.unwrap_or(0);
+        let most = match size {
+            Some(_) => SIZED_BATCH_MAX,
+            // A partition that is avoided fills a batch slowly, and all of its records expire with the first.
+            None if has_avoided_partition => Producers::BATCH_SIZE / RECORD_SIZE,
+            None => BATCH_RECORDS_MAX,
+        };
+        if batch.count >= most {
             self.close_batch(partition, turn);
         }
     }
@@ -134,20 +147,20 @@ impl Producer {
             .has_sizes()
             .then(|| traffic.loads().find(|load| load.partition == partition));
         let interval = load.flatten().map_or(1_000, |load| load.interval);
-        let stream = traffic.streams.get_mut(&partition)?;
-        let (count, acks) = (std::mem::take(&mut stream.buffered), stream.settings.acks);
+        let open = traffic.open_batches.get_mut(&partition)?;
+        let (count, acks) = (std::mem::take(&mut open.count), open.acks);
         let more = if count > 1 { "+" } else { "" };
         let name = format!("{NAME_PREFIX}{}{more}", traffic.earlier.0 + traffic.records + 1);
         let batch = turn.ledger.open(name.into(), count, partition, acks);
-        if let bytes @ 1.. = std::mem::take(&mut stream.buffered_bytes.0) {
+        if let bytes @ 1.. = std::mem::take(&mut open.bytes) {
             let (first, now) = (turn.ledger.batch(batch).first, turn.run_time());
             turn.ledger.sizes.0.push(first, count, bytes, now..now);
-            turn.ledger.sizes.0.note_interval(first, interval);
+            turn.ledger.sizes.0.note_load(first, interval, open.record_bytes);
         }
-        turn.ledger.send_times.0.insert(batch, (stream.buffered_since, stream.written_at));
+        turn.ledger.send_times.0.insert(batch, open.written);
         let (client, defaults) =
-            (stream.client, stream.client.unwrap_or(ClientLibrary::Java).defaults());
-        let retries = stream.retries.or(defaults.retries).unwrap_or(u32::MAX);
+            (open.client, open.client.unwrap_or(ClientLibrary::Java).defaults());
+        let retries = open.retries.or(defaults.retries).unwrap_or(u32::MAX);
         let is_idempotent =
             self.numbering.setting().unwrap_or(defaults.is_idempotent && retries > 0)
                 && sender::is_idempotent_by_default(acks, turn.kafka());
@@ -163,9 +176,8 @@ impl Producer {
         traffic.batches += 1;
         traffic.records += count;
         self.accumulator.queues[queue].queued.push_back(batch);
-        let deadline = instance
-            .delivery_timeout(turn)
-            .map(|timeout| turn.now.max(stream.buffered_since + timeout));
+        let deadline =
+            instance.delivery_timeout(turn).map(|timeout| turn.now.max(open.written.0 + timeout));
         self.pending.insert(batch, PendingProduce::new(retries, None, turn.now, deadline));
         if let Some(deadline) = deadline {
             turn.remind(deadline, ClientTimer::DeliveryTimeout(batch));

@@ -2,9 +2,7 @@
 
 use std::rc::Rc;
 
-use highwater_protocol::backpressure::{
-    BUFFER_MEMORY, Demand, Producers, SlowestReplica, Workload, append_limit,
-};
+use highwater_protocol::backpressure::{Demand, SlowestReplica, Workload};
 use highwater_protocol::bandwidth::{Flow, LimitedBy, Resource, Share};
 use highwater_protocol::lag::Millis;
 use highwater_protocol::produce::Acks;
@@ -12,7 +10,7 @@ use highwater_protocol::sorting::InsertAll;
 use highwater_protocol::{BrokerId, PartitionId};
 
 use super::Cluster;
-use crate::capacity::{Limit, Transfer, WriteLimits};
+use crate::capacity::{Transfer, WriteLimits};
 use crate::send_buffer::{BufferRates, SendBuffer};
 use crate::table::SmallMap;
 use crate::traffic::Load;
@@ -69,10 +67,12 @@ impl Cluster {
         }
         let limits = self.write_limits(&loads);
         let rates = Vec::from_iter(loads.iter().map(|load| (load, self.send_rate(load, &limits))));
-        let topic =
-            |load: &Load| self.config.partition(load.partition).map(|(topic, _)| &topic.name);
         for &(load, sent) in &rates {
             let slowest = self.slowest_replica(load.partition, &limits);
+            let saturates_leader = slowest.is_some_and(|slowest| {
+                slowest.is_leader
+                    && (load.waiting_producers().is_none() || self.is_saturated(slowest.broker))
+            });
             let buffers = &mut self.producer.traffic.0.buffers.0;
             let is_in_use =
                 buffers.get(&load.partition).is_some_and(|buffer| buffer.next_at.is_some());
@@ -80,18 +80,11 @@ impl Cluster {
                 buffers.remove(&load.partition);
                 continue;
             }
-            // The slowed partitions of a topic fill the memory of its producers together.
-            let slowed = rates
-                .iter()
-                .filter(|(other, sent)| *sent < other.rate && topic(other) == topic(load));
             let buffer = buffers.get_or_insert_with(load.partition, || SendBuffer::new(load.acks));
-            let memory = load.producers.unwrap_or(Producers::MANY).buffer_memory();
-            let capacity = memory / slowed.count().max(1) as u64;
             (buffer.producers, buffer.interval) = (load.producers, load.interval);
-            (buffer.acks, buffer.slowest) = (load.acks, slowest);
-            self.hosts.storage.0.assumes_large_buffers.0 |=
-                load.producers.is_none() && sent < load.rate && buffer.bytes() > BUFFER_MEMORY;
-            buffer.set_rates(BufferRates { offered: load.rate, sent, capacity }, self.now);
+            (buffer.acks, buffer.slowest, buffer.inflow) = (load.acks, slowest, load.accepted);
+            buffer.saturates_leader = saturates_leader;
+            buffer.set_rates(BufferRates { offered: load.rate, sent }, self.now);
         }
     }
 
@@ -130,6 +123,7 @@ impl Cluster {
         for mut load in traffic.offered_loads() {
             if let Some(other) = loads.get(&load.partition) {
                 load.rate += other.rate;
+                load.accepted += other.accepted;
                 load.interval = load.interval.max(other.interval);
                 load.producers =
                     load.producers.zip(other.producers).map(|(one, other)| one.with(other));
@@ -141,27 +135,28 @@ impl Cluster {
         }
         // A buffer still drains after its traffic has stopped.
         for load in traffic.loads() {
-            loads.get_or_insert_with(load.partition, || Load { rate: 0, ..load });
+            loads.get_or_insert_with(load.partition, || Load { rate: 0, accepted: 0, ..load });
         }
         loads.values().copied().collect()
     }
 
     /// Whether some leader is offered more than it can append.
     pub(super) fn has_saturated_leader(&self) -> bool {
-        let loads = || self.traffic().offered_loads();
-        let total: u64 = loads().map(|load| load.rate).sum();
-        self.append_limits().filter(|(_, limit)| limit.rate < total).any(|(broker, limit)| {
-            let own = loads().filter(|load| self.appending_leader(load) == Some(broker));
-            limit.rate < own.map(|load| load.rate).sum()
-        })
+        let total: u64 = self.traffic().offered_loads().map(|load| load.rate).sum();
+        self.append_limits().any(|(broker, limit)| limit.rate < total && self.is_saturated(broker))
+    }
+
+    fn is_saturated(&self, leader: BrokerId) -> bool {
+        let loads = self.traffic().offered_loads();
+        let own = loads.filter(|load| self.appending_leader(load) == Some(leader));
+        let rate = own.map(|load| load.rate).sum();
+        self.hosts.append_limit(leader).is_some_and(|limit| limit.rate < rate)
     }
 
     fn append_limits(&self) -> impl Iterator<Item = (BrokerId, Share)> {
-        self.brokers.iter().filter_map(|broker| {
-            let [network, disk] = [Limit::NetworkSpeed, Limit::DiskSpeed]
-                .map(|limit| self.hosts.limit(broker.id, limit).map(|value| value.bytes));
-            Some((broker.id, append_limit(broker.id, network, disk)?))
-        })
+        self.brokers
+            .iter()
+            .filter_map(|broker| Some((broker.id, self.hosts.append_limit(broker.id)?)))
     }
 
     /// The offered rate, or one that also clears the backlog at once. Rounding keeps that rate from changing with every write.
@@ -217,7 +212,12 @@ impl Cluster {
         }))
     }
 
-    fn workload(&self, demands: Vec<Demand>, flows: Vec<(PartitionId, Flow)>) -> Workload {
+    fn workload(&self, demands: Vec<Demand>, mut flows: Vec<(PartitionId, Flow)>) -> Workload {
+        // A consumer that keeps up reads as much as the producers write. The rate of any other does not depend on them.
+        flows.extend(self.hosts.storage.0.read_demands.iter().map(|read| {
+            let is_limited = self.limited_read(read.subscriber, read.partition).is_some();
+            (if is_limited { PartitionId(u16::MAX) } else { read.partition }, read.flow)
+        }));
         let resources = self.resources(|partition| {
             demands.iter().all(|demand| demand.partition != partition || demand.producers.is_none())
         });

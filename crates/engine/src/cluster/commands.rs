@@ -47,6 +47,7 @@ impl Cluster {
                 if wish.transaction.is_some() {
                     self.check_transaction_log();
                 }
+                self.discard_metadata_if_due();
                 let (mut turn, nodes) = self.turn(Node::Producer);
                 nodes.producer.produce(wish, &mut turn);
             }
@@ -79,6 +80,7 @@ impl Cluster {
                 if self.has_saturated_leader() {
                     self.limit_producers();
                 }
+                self.plan_write(plan.traffic.partition);
                 let (mut turn, nodes) = self.turn(Node::Producer);
                 nodes.producer.write_first(plan.traffic.partition, &mut turn);
             }
@@ -125,6 +127,9 @@ impl Cluster {
             Command::ChangeVoters(id, change) => self.change_voters(*id, *change),
             Command::ReplaceControllerDisk(id) => self.empty_voter(*id),
             Command::StopMember(id, how) => {
+                if *how != Stop::Clean {
+                    self.lose_read_progress(*id);
+                }
                 let node = Node::Member(*id);
                 let commits_manually =
                     self.members().iter().any(|it| it.id.consumer == *id && it.commits_manually());

@@ -262,6 +262,9 @@ impl Cluster {
             }
             Timer::Client(_, ClientTimer::TransactionTimeout(id)) => self.transaction_timed_out(id),
             Timer::Client(client, timer) => {
+                if let ClientTimer::Traffic(partition) = timer {
+                    self.plan_write(partition);
+                }
                 let (mut turn, nodes) = self.turn(client);
                 match client {
                     Node::Consumer => nodes.reader.fire(timer, &mut turn),

@@ -125,6 +125,9 @@ impl Cluster {
             ProducerCommand::Start => {
                 self.effects.fact(Fact::ProducerStarted);
                 self.producer.start(self.controller.controller.image());
+                if !self.reaches_any_broker() {
+                    self.producer.discard_metadata();
+                }
                 self.init_transactions();
             }
             ProducerCommand::Begin { name, after } => {

@@ -7,6 +7,7 @@ mod brokers;
 mod clients;
 mod component;
 mod groups;
+mod reads;
 mod retention;
 mod storage;
 mod timers;
@@ -31,7 +32,7 @@ pub const SKIPPED_MAX: Millis = 365 * 24 * 3_600_000;
 
 impl Cluster {
     /// Names every field, so that a new one does not compile until it is a component or is covered by one.
-    fn components(&self) -> [Component; 11] {
+    fn components(&self) -> [Component; 12] {
         let Cluster {
             brokers,
             controller,
@@ -82,6 +83,7 @@ impl Cluster {
             component(&transaction_coordinator.0),
             component(hosts),
             component(&storage.0),
+            component(&storage.0.reads),
             component(brokers),
             component(network),
             component(agenda),

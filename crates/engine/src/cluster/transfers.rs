@@ -30,8 +30,11 @@ impl Cluster {
         let elapsed = self.now - std::mem::replace(&mut self.hosts.storage.0.updated_at, self.now);
         self.move_bytes(elapsed);
         self.move_bursts(elapsed);
+        self.move_reads(elapsed);
+        self.note_read_waits();
         self.limit_producers();
         self.share_bandwidth();
+        self.wake_readers();
         self.restart_overtaken_followers();
         self.check_disk_space();
         if !self.effects.0.is_empty() {
@@ -154,16 +157,24 @@ impl Cluster {
     }
 
     /// Computes the rates again if a flow or a limit has changed.
-    fn share_bandwidth(&mut self) {
+    pub(crate) fn share_bandwidth(&mut self) {
         let has_other_writes = self.note_writes();
+        let reads = self.read_demands();
         let storage = &self.hosts.storage.0;
         let known = storage.transfers.iter().map(|it| (it.partition, it.flow));
-        if !has_other_writes && storage.changed_at != self.now && self.flows().eq(known) {
+        let has_changed = has_other_writes || storage.changed_at == self.now;
+        if !has_changed && reads == storage.read_demands && self.flows().eq(known) {
             return;
         }
-        let (partitions, flows): (Vec<_>, Vec<_>) = self.flows().unzip();
-        let resources = self.resources(|_| true);
+        let (partitions, mut flows): (Vec<_>, Vec<_>) = self.flows().unzip();
+        flows.extend(reads.iter().map(|read| read.flow));
+        let mut resources = self.resources(|_| true);
         let shares = bandwidth::share(&flows, &resources, self.deployment().brokers.fetch_sizes.0);
+        let read_shares = &shares[partitions.len()..];
+        for (read, share) in reads.iter().zip(read_shares) {
+            read.flow.take_from(&mut resources, share.rate);
+        }
+        self.set_read_rates(reads, read_shares);
         let transfer = |((partition, flow), share): ((_, Flow), _)| Transfer {
             partition,
             flow,
@@ -182,9 +193,17 @@ impl Cluster {
     fn note_writes(&mut self) -> bool {
         let mut appends = SmallMap::new();
         self.hosts.storage.0.record_sizes.clear();
+        self.hosts.storage.0.admitting_leaders.clear();
         for load in self.producer.traffic.0.loads() {
+            let elected = self.elected_leader(load.partition).and_then(|id| self.broker(id));
+            if let Some(leader) =
+                elected.filter(|leader| self.admits(leader, load.partition, load.acks))
+            {
+                let leader = leader.id;
+                self.hosts.storage.0.admitting_leaders.insert(load.partition, leader);
+            }
             self.hosts.storage.0.record_sizes.insert(load.partition, load.record_size);
-            if let Some(leader) = self.appending_leader(&load) {
+            if let Some(leader) = self.appending_leader(&load).filter(|_| load.rate > 0) {
                 *appends.get_or_insert_with((leader, load.partition), || 0) += load.rate;
             }
         }

@@ -6,7 +6,7 @@ use super::Cluster;
 use crate::broker::Process;
 use crate::command::{Command, Node, Produce, ProducerRefusal, Refusal, Stop};
 use crate::ledger::{BATCH_RECORDS_MAX, RECORDS_MAX};
-use crate::traffic::{RATE_MAX, TrafficPlan};
+use crate::traffic::{RECORD_RATE_MAX, TrafficPlan};
 
 impl Cluster {
     /// Whether a command could be carried out now.
@@ -110,8 +110,8 @@ impl Cluster {
             | Command::StartTrafficWithRetries(traffic, _)
             | Command::StartTopicTraffic(traffic, ..)
             | Command::StartSizedTraffic(TrafficPlan { traffic, .. }) => {
-                if !(1..=RATE_MAX).contains(&traffic.rate) {
-                    return Err(Refusal::BadRate(RATE_MAX));
+                if !(1..=RECORD_RATE_MAX).contains(&traffic.rate) {
+                    return Err(Refusal::BadRate(RECORD_RATE_MAX));
                 }
                 self.check_partition(traffic.partition)
             }

@@ -156,6 +156,7 @@ macro_rules! control {
         weight: Meaningful,
         rule: match past.command() {
             Some(Command::Grow(..)) => Rule::Growth,
+            _ if *error == ErrorCode::InvalidConfig => Rule::Retention,
             Some(Command::Application(_)) => Rule::Nobodys,
             _ => Rule::Reassignment,
         },

@@ -1,12 +1,42 @@
 //! The sizes and times of what was written.
 
+use highwater_protocol::keyless::scaled;
 use highwater_protocol::lag::Millis;
 use highwater_protocol::{PartitionId, RecordId};
 
 use super::{Batch, Ledger, ProduceOutcome};
+use crate::traffic::TrafficPlan;
+
+/// The unit in which traffic was given.
+#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug, Default)]
+pub(super) enum TrafficUnit {
+    #[default]
+    None,
+    /// Records of this size.
+    Records(u64),
+    /// Bytes, or records of several sizes.
+    Bytes,
+}
 
 #[doc(hidden)]
 impl Ledger {
+    pub(crate) fn note_traffic(&mut self, plan: TrafficPlan) {
+        let records = TrafficUnit::Records(plan.record_bytes());
+        // Preloaded data has a size in bytes.
+        let is_first = self.traffic_unit.0 == TrafficUnit::None && !self.has_sizes();
+        let is_same = plan.bytes.is_none() && (is_first || self.traffic_unit.0 == records);
+        self.traffic_unit.0 = if is_same { records } else { TrafficUnit::Bytes };
+    }
+
+    /// The size of a record, if all traffic was given in such records. Amounts are then reported in records.
+    #[must_use]
+    pub fn record_unit(&self) -> Option<u64> {
+        match self.traffic_unit.0 {
+            TrafficUnit::Records(size) => Some(size),
+            TrafficUnit::None | TrafficUnit::Bytes => None,
+        }
+    }
+
     /// Whether any record has a size.
     #[inline]
     #[must_use]
@@ -20,7 +50,15 @@ impl Ledger {
         self.sizes.0.of(record)
     }
 
-    /// The same for all records of a batch.
+    /// How many of Kafka's records so many bytes of a record are, in thousandths. A record without a size is one.
+    pub(crate) fn thousandths_of_records(&self, record: RecordId, bytes: u64) -> u64 {
+        if self.size_of(record) == 0 {
+            return 1_000;
+        }
+        scaled(bytes, 1_000, self.sizes.0.record_bytes(Some(record)))
+    }
+
+    /// The bytes that the records of a batch stand for.
     #[must_use]
     pub fn batch_size(&self, batch: &Batch) -> u64 {
         (0..batch.count).map(|index| self.size_of(RecordId(batch.first.0 + index))).sum()

@@ -5,12 +5,18 @@ use highwater_protocol::{PartitionId, RecordId};
 
 use super::Ledger;
 use super::measures::send_time;
+use crate::reads::ReadBefore;
 use crate::wait_log::{Subscriber, WaitLog};
 
 impl Ledger {
     /// Records wait for this subscriber from now on. A consumer that replaces another one continues its log.
     pub(crate) fn subscribe(&mut self, subscriber: Subscriber, now: Millis) {
         self.wait_log_mut(subscriber).created_at = (now, self.clock.0.present(now));
+    }
+
+    /// The subscriber of a group's member, or the consumer that has no group.
+    pub(crate) fn subscriber(&self, member: Option<u8>) -> Subscriber {
+        member.map_or(Subscriber::Consumer, |id| Subscriber::Group(self.outside.0.group_of(id)))
     }
 
     pub(crate) fn wait_log_mut(&mut self, subscriber: Subscriber) -> &mut WaitLog {
@@ -38,12 +44,14 @@ impl Ledger {
     }
 
     /// How long a record has waited for a subscriber so far. Skipped time counts only if the subscriber got no records
-    /// in it, because a skip also holds the records that are in flight to a subscriber that keeps up.
+    /// in it, because a skip also holds the records that are in flight to a subscriber that keeps up. Of a record
+    /// that it has begun to read, the next byte counts.
     pub(crate) fn wait_so_far(
         &self,
         subscriber: Subscriber,
         partition: PartitionId,
         record: RecordId,
+        before: ReadBefore,
         now: Millis,
     ) -> Millis {
         let Some(log) = self.waits.0.get(&subscriber) else { return 0 };
@@ -57,11 +65,13 @@ impl Ledger {
         // the consumer.
         let is_dated = self.size_of(record) > 0
             && (subscriber != Subscriber::Consumer
+                || before.bytes > 0
                 || self.committed_at(record).is_none_or(|commit| skipped_at < commit));
-        let written_at = match self.sizes.0.retained_period(record) {
-            Some((first_byte, _)) if is_dated => first_byte,
+        let written_at = match self.sizes.0.time_of(record, before.bytes) {
+            Some(next_byte) if is_dated => next_byte,
             _ => self.clock.0.run_time(since),
         };
-        played.max(self.clock.0.present(now).since(written_at.max(log.created_at.1)))
+        let wait = (self.clock.0.present(now) - before.ago).since(written_at.max(log.created_at.1));
+        if before.bytes > 0 { wait.max(before.longest_wait) } else { played.max(wait) }
     }
 }

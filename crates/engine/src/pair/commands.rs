@@ -259,12 +259,7 @@ impl PairTurn<'_> {
         if members.is_empty() {
             members.extend(1..=self.source.config.group.0.map_or(0, |it| it.consumers.max(1)));
         }
-        let traffic = self.source.traffic();
-        let plans = traffic
-            .streams
-            .iter()
-            .filter(|(_, it)| it.is_running)
-            .filter_map(|(id, _)| traffic.plan(*id));
+        let plans = self.source.traffic().running_sources().map(|source| source.plan);
         let crash =
             (!self.source.producer.is_up()).then_some(Command::Producer(ProducerCommand::Crash));
         members

@@ -1,10 +1,10 @@
 //! MirrorMaker as a consumer of the source. It is assumed to know each elected leader.
 
 use highwater_protocol::bandwidth::time_for;
+use highwater_protocol::buffer::BUFFER_MEMORY;
 use highwater_protocol::group::position::{PositionCheck, validate_position};
 use highwater_protocol::lag::Millis;
 use highwater_protocol::log::{Entry, ReplicaLog};
-use highwater_protocol::mirror::PRODUCER;
 use highwater_protocol::read::{self, Isolation, ReaderKind};
 use highwater_protocol::replica::Replica;
 use highwater_protocol::{LeaderEpoch, Offset, RecordId};
@@ -115,7 +115,7 @@ impl<'a> Pair<'a> {
         ledger.has_sizes()
             && match self.target_leader(task.partition) {
                 // The first batch is in flight.
-                Some(_) => sizes().skip(1).sum::<u64>() >= PRODUCER.buffer_memory(),
+                Some(_) => sizes().skip(1).sum::<u64>() >= BUFFER_MEMORY,
                 None => sizes().any(|bytes| bytes > 0),
             }
     }

@@ -19,15 +19,21 @@ impl RealPlayer<'_> {
         let Performance { cluster, clients, .. } = &mut self.played;
         let mut report = |name: &str, real: Option<u64>, predicted: u64| {
             let megabytes =
-                |bytes: u64| format!("{}.{:02} MB", bytes / 1_000_000, bytes / 10_000 % 100);
+                |bytes: u64| format!("{}.{:03} MB", bytes / 1_000_000, bytes / 1_000 % 1_000);
             let real = real.map_or("unknown".to_owned(), megabytes);
             (self.say)(&format!("{:14}{name} {real}; in the engine: {}", "", megabytes(predicted)));
         };
-        report(
-            "acknowledged",
-            clients.demand(&["acknowledged-bytes"])?.parse().ok(),
-            bytes.acknowledged,
-        );
+        let shortfall = engine.state_at(end).traffic().shortfall();
+        let failed = bytes.rejected + bytes.timed_out + shortfall.expired + shortfall.timed_out;
+        let predicted = [
+            ("acknowledged", bytes.acknowledged),
+            ("failed", failed),
+            ("never sent", shortfall.never_sent),
+        ];
+        for (real, (name, predicted)) in clients.demand(&["load-totals"])?.split(' ').zip(predicted)
+        {
+            report(name, real.parse().ok(), predicted);
+        }
         if let Some((target, mirror)) = cluster.target.as_ref().zip(outcome.mirror) {
             let records = offset_sum(clients, &target.servers(), &target.own)?;
             let predicted = (bytes.acknowledged + mirror.duplicated_bytes)

@@ -201,6 +201,15 @@ impl Teller<'_> {
                 locale,
                 LeaderSaturated { broker, offered: &speed(*offered), rate: &speed(*rate) }
             ),
+            Fact::BufferFull { memory } => sentence!(locale, BufferFull { size: &size(*memory) }),
+            Fact::SendAwaitsMetadata => sentence!(locale, SendAwaitsMetadata),
+            Fact::SendTimedOut { time } => {
+                sentence!(
+                    locale,
+                    SendTimedOut { time: &crate::outcome::duration(locale.lang, *time) }
+                )
+            }
+            Fact::SendResumed => sentence!(locale, SendResumed),
             Fact::ProducersCaughtUp { .. } => sentence!(locale, ProducersCaughtUp),
             Fact::DiskFilled { broker, size: bytes, .. } => {
                 sentence!(locale, DiskFilled { broker, size: &size(*bytes) })

@@ -110,7 +110,7 @@ fn roots(page: &mut Page) {
             A::RefreshMetadata,
         ].map(C::Application),
         C::StartMember(_) => [C::StartMember(2)],
-        C::StartSizedTraffic(_) => [C::from(TrafficPlan { traffic: Traffic { partition: P, rate: 1, acks: Acks::All }, retries: None, partitioning: None, bytes: Some(500_000), producers: None })],
+        C::StartSizedTraffic(_) => [C::from(TrafficPlan { traffic: Traffic { partition: P, rate: 1, acks: Acks::All }, retries: None, partitioning: None, record_size: None, bytes: Some(500_000), producers: None })],
         C::AddBroker(..) => [C::AddBroker(two, None)],
         C::StopRemoteStorage => [C::StopRemoteStorage],
         C::Finalize(_) => [C::Finalize(None)],

@@ -11,6 +11,8 @@ use highwater_scenario::own_cluster::default_group;
 
 use super::{Action, MenuItem};
 
+const LISTED_KEYS_MAX: u32 = 100;
+
 /// What a slow consumer needs for a record, so that it can't keep up with even one partition.
 const SLOW_MS: Millis = 2_000;
 /// The name of the second group.
@@ -40,7 +42,7 @@ pub fn key_partitions(cluster: &Cluster, partitioning: Partitioning) -> Vec<Stri
             cluster.config().partition_name(partition)
         ))
     };
-    (0..count).filter(|_| known > 0).filter_map(line).collect()
+    (0..count.min(LISTED_KEYS_MAX)).filter(|_| known > 0).filter_map(line).collect()
 }
 
 /// The buttons of the producer's menu.

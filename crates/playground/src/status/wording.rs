@@ -2,7 +2,7 @@
 
 use highwater_engine::Cluster;
 use highwater_engine::capacity::CatchUp;
-use highwater_engine::traffic::Slowdown;
+use highwater_engine::traffic::{BlockCause, Slowdown};
 use highwater_phrase::metadata;
 use highwater_phrase::tiers;
 use highwater_phrase::{Lang, Locale, Sentence, capacity, status as words};
@@ -68,6 +68,8 @@ impl Status {
             Status::OutOfSequence(_) => words::out_of_sequence(lang),
             Status::LeaderUnknown(_) => words::leader_unknown(lang),
             Status::Slowdown(slowdown) => return capacity::slowdown(locale, slowdown),
+            Status::SendBlocks(BlockCause::NoMetadata) => capacity::status_no_metadata(lang),
+            Status::SendBlocks(_) => capacity::status_buffer_full(lang),
             Status::CatchUp(copy) => capacity::catch_up(locale, copy),
             Status::Bottleneck(copy) => capacity::bottleneck(locale, copy),
             Status::LogRecovery(id, ms) => {

@@ -155,7 +155,12 @@ impl Store {
             Some(Question::Resume | Question::Retention) => "expiry",
             Some(Question::Rebalance) => "rebalances",
             Some(Question::Parallelism | Question::Coordinator) => "groups",
-            Some(Question::Retry | Question::Transaction | Question::FailedRecord) => return None,
+            Some(
+                Question::Retry
+                | Question::Transaction
+                | Question::FailedRecord
+                | Question::Backpressure,
+            ) => return None,
         })
     }
 

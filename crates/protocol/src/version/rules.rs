@@ -231,6 +231,17 @@ rules! {
 
     /// A broker with a new disk reports its directories under its former registration, before it can register again.
     EarlyDirectoryReport, reports_directories_early: NEVER, since(3, 9), [], "AssignmentsManager, ReplicationControlManager.handleAssignReplicasToDirs";
+
+    // Java's producer
+
+    /// Records without keys go to one partition until its batch is sent or full.
+    StickyPartitioner, has_sticky_partitioner: since(2, 4), ALWAYS, [Kip320 | Strict | Elr], "KIP-480";
+    /// Records without keys go to one partition for `batch.size` bytes, and avoid partitions with long queues.
+    AdaptivePartitioner, has_adaptive_partitioner: since(3, 3), since(3, 3), [Kip320 | Strict | Elr], "KIP-794";
+    /// There is `metadata.recovery.strategy`.
+    Rebootstrap, has_rebootstrap: since(3, 8), since(3, 8), [Strict | Elr], "KIP-899";
+    /// A producer that reaches no broker discards its metadata by default.
+    RebootstrapByDefault, rebootstraps_by_default: NEVER, since(4, 0), [Elr], "KIP-1102";
 }
 
 impl Rule {

@@ -201,7 +201,7 @@ pub(super) fn limit_value(limit: Limit, bytes: u64) -> String {
 }
 
 fn write_traffic(out: &mut String, scenario: &Scenario, plan: TrafficPlan) -> fmt::Result {
-    let TrafficPlan { traffic, retries, partitioning, bytes, producers } = plan;
+    let TrafficPlan { traffic, retries, partitioning, bytes, record_size, producers } = plan;
     write!(out, "traffic {}/s", bytes.map_or_else(|| traffic.rate.to_string(), exact_size))?;
     match partitioning {
         Some(_) => write!(out, " to {}", topic_name(scenario, traffic.partition))?,
@@ -209,6 +209,9 @@ fn write_traffic(out: &mut String, scenario: &Scenario, plan: TrafficPlan) -> fm
     }
     if let Some(Partitioning::Keys(count)) = partitioning {
         write!(out, " keys={count}")?;
+    }
+    if let Some(size) = record_size {
+        write!(out, " record.size={}", exact_size(size.into()))?;
     }
     if let Some(Producers { count, batch_size }) = producers {
         write!(out, " producers={count}")?;

@@ -79,14 +79,13 @@ pub(super) fn write_timings(out: &mut String, scenario: &Scenario) -> fmt::Resul
         let Some(name) = row.name_in(scenario.kafka()) else { continue };
         writeln!(out, "set {name}={}", (timing.get)(&scenario.timings))?;
     }
-    let mut implied = Deployment::default().brokers;
+    let mut implied = Deployment::default();
     if scenario.kafka().release().is_some() && scenario.group.is_some() {
-        implied.offsets_replication_factor = Some(REPLICATION_FACTOR);
+        implied.brokers.offsets_replication_factor = Some(REPLICATION_FACTOR);
     }
     for row in Setting::ALL.iter().map(|setting| setting.row()) {
-        if let Field::Broker(get, _) = row.field
-            && let Some(value) =
-                get(&scenario.deployment().brokers).filter(|it| Some(*it) != get(&implied))
+        if let Field::Config(get, _) = row.field
+            && let Some(value) = get(scenario.deployment()).filter(|it| Some(*it) != get(&implied))
             && (row.is_in)(scenario.kafka())
         {
             writeln!(out, "set {}={}", row.text, row.write_long(value))?;

@@ -38,6 +38,9 @@ pub struct ByteOutcome {
     /// `None` if the producers kept their rate.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub slowed: Option<SlowedWrites>,
+    /// The size of a record, if the traffic is given in such records.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub record_size: Option<u64>,
 }
 
 /// The [`Shortfall`] of the producers, in both clusters if they have failed over.
@@ -77,6 +80,12 @@ impl SlowedWrites {
 }
 
 impl ByteOutcome {
+    /// Some records of the run and their bytes, in the unit of its traffic.
+    #[must_use]
+    pub fn amount(&self, records: u32, bytes: u64) -> Amount {
+        Amount::in_unit(records, bytes, self.record_size)
+    }
+
     /// Without `with_fewer_copies`; `None` for a run without sizes.
     pub(super) fn of(cluster: &Cluster) -> Option<ByteOutcome> {
         let (ledger, usage) =
@@ -111,6 +120,7 @@ impl ByteOutcome {
             replicated: usage.replicated,
             replicated_between_racks: usage.between_racks,
             slowed: SlowedWrites::of([cluster]),
+            record_size: ledger.record_unit(),
             with_fewer_copies: 0,
             ends_with_fewer_copies: user_partitions(cluster).any(|id| cluster.lacks_copies(id)),
         })
@@ -129,17 +139,41 @@ pub struct Amounts {
 }
 
 impl RunOutcome {
+    /// The outcome with counts of Kafka's records, if the traffic is given in records and a simulated one stands for many.
+    /// The counts after a failover add up those of two clusters, and stay as they are.
+    pub(super) fn in_records(self) -> RunOutcome {
+        let unit = |bytes: &ByteOutcome| bytes.record_size.is_some() && !self.has_failed_over();
+        let Some(bytes) = self.bytes.filter(unit) else { return self };
+        let groups = self.group_bytes.unwrap_or_default();
+        let count = |records, size| match bytes.amount(records, size) {
+            Amount::Records(count) => count,
+            Amount::Bytes(_) => u32::MAX,
+        };
+        RunOutcome {
+            acknowledged: count(self.acknowledged, bytes.acknowledged),
+            lost: count(self.lost, bytes.lost),
+            rejected: count(self.rejected, bytes.rejected),
+            unknown: count(self.unknown, bytes.unknown),
+            duplicated: count(self.duplicated, bytes.duplicated),
+            unprocessed: count(self.unprocessed, groups.unprocessed),
+            reprocessed: count(self.reprocessed, groups.reprocessed),
+            skipped: count(self.skipped, groups.skipped),
+            lag: self.lag.map(|lag| count(lag, groups.lag)),
+            ..self
+        }
+    }
+
     /// Its counts, in bytes where records have sizes.
     #[doc(hidden)]
     #[must_use]
     pub fn amounts(&self) -> Amounts {
         let bytes = self.bytes.unwrap_or_default();
         Amounts {
-            acknowledged: Amount::of(self.acknowledged, bytes.acknowledged),
-            lost: Amount::of(self.lost, bytes.lost),
-            rejected: Amount::of(self.rejected, bytes.rejected),
-            unknown: Amount::of(self.unknown, bytes.unknown),
-            duplicated: Amount::of(self.duplicated, bytes.duplicated),
+            acknowledged: bytes.amount(self.acknowledged, bytes.acknowledged),
+            lost: bytes.amount(self.lost, bytes.lost),
+            rejected: bytes.amount(self.rejected, bytes.rejected),
+            unknown: bytes.amount(self.unknown, bytes.unknown),
+            duplicated: bytes.amount(self.duplicated, bytes.duplicated),
         }
     }
 }

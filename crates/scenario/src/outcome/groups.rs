@@ -1,7 +1,6 @@
 //! What consumer groups have done with the bytes of a load.
 
 use highwater_engine::Cluster;
-use highwater_engine::capacity::Amount;
 use highwater_engine::ledger::ProduceOutcome;
 use highwater_engine::pair::Pair;
 use highwater_protocol::RecordId;
@@ -18,14 +17,24 @@ pub struct GroupBytes {
     pub skipped: u64,
     pub reprocessed: u64,
     pub lag: u64,
+    /// The lag in Kafka's records.
+    #[serde(rename = "lagRecords", default)]
+    pub lag_records: u64,
 }
 
 impl GroupBytes {
+    /// Only what the groups have yet to commit of the data that the leaders still have.
+    fn with_lag(cluster: &Cluster) -> GroupBytes {
+        let (lag, lag_records) = cluster.lag_in_bytes_and_records();
+        GroupBytes { lag, lag_records, ..GroupBytes::default() }
+    }
+
     /// `None` without sizes or without a group.
     pub(super) fn of(cluster: &Cluster) -> Option<GroupBytes> {
         let ledger =
             cluster.groups().next().filter(|_| cluster.has_sizes()).map(|_| cluster.ledger())?;
-        let mut bytes = GroupBytes { lag: lag(cluster), ..GroupBytes::default() };
+        let mut bytes = GroupBytes::with_lag(cluster);
+        bytes.reprocessed = cluster.groups().map(|group| group.repeated_bytes()).fold(0, Ord::max);
         for partition in user_partitions(cluster) {
             let groups = Vec::from_iter(
                 cluster.subscribers(partition).map(|group| (group, group.has_skipped(partition))),
@@ -41,7 +50,14 @@ impl GroupBytes {
                     let offset = batch.acked_append.map(|append| append.first.plus(index));
                     let missed = groups.iter().map(|(group, _)| group.missed_bytes(record)).max();
                     let whole_or_missed = |is_whole| {
-                        if is_whole { ledger.size_of(record) } else { missed.unwrap_or(0) }
+                        let lacking = groups.iter().filter(|(group, _)| !group.has_applied(record));
+                        let processed =
+                            || lacking.map(|(group, _)| group.processed_bytes(record)).min();
+                        if is_whole {
+                            ledger.size_of(record) - processed().unwrap_or(0)
+                        } else {
+                            missed.unwrap_or(0)
+                        }
                     };
                     bytes.unprocessed +=
                         whole_or_missed(groups.iter().any(|(group, _)| !group.has_applied(record)));
@@ -59,7 +75,7 @@ impl GroupBytes {
         let has_sizes = pair.source.has_sizes() || pair.target.has_sizes();
         let (group, ledger) =
             (pair.target.groups().next().filter(|_| has_sizes)?, pair.target.ledger());
-        let mut bytes = GroupBytes { lag: lag(pair.target), ..GroupBytes::default() };
+        let mut bytes = GroupBytes::with_lag(pair.target);
         for (record, is_passed) in pair.unprocessed() {
             bytes.unprocessed += ledger.size_of(record);
             bytes.skipped +=
@@ -80,12 +96,4 @@ impl GroupBytes {
 fn repeated(cluster: &Cluster, record: RecordId) -> Option<u64> {
     let groups = cluster.groups().filter(|group| group.times_done(record) > 1);
     groups.map(|group| cluster.ledger().size_of(record) - group.missed_when_repeated(record)).max()
-}
-
-/// What the groups have yet to commit of the data that the leaders still have.
-fn lag(cluster: &Cluster) -> u64 {
-    match cluster.lag_of_groups() {
-        Some(Amount::Bytes(bytes)) => bytes,
-        _ => 0,
-    }
 }

@@ -78,9 +78,18 @@ impl Scenario {
                     let bytes = producer
                         .write_rate
                         .map(|rate| plan.bytes.filter(|_| has_traffic).unwrap_or(rate));
-                    let producers =
-                        bytes.and(plan.producers.filter(|_| has_traffic).or(producer.producers));
-                    let plan = TrafficPlan { retries: producer.retries, bytes, producers, ..plan };
+                    let producers = match (bytes, plan.bytes) {
+                        (Some(_), _) => {
+                            plan.producers.filter(|_| has_traffic).or(producer.producers)
+                        }
+                        (None, None) => plan.producers,
+                        (None, Some(_)) => None,
+                    };
+                    let record_size = plan
+                        .record_size
+                        .filter(|size| bytes.is_none_or(|rate| rate >= (*size).into()));
+                    let retries = producer.retries;
+                    let plan = TrafficPlan { retries, bytes, record_size, producers, ..plan };
                     let before = (!statement.is_user_action).then(|| source.topics[0].partitions);
                     *command = self.fit_traffic(plan, before).into();
                     has_traffic = true;
@@ -116,16 +125,15 @@ impl Scenario {
     /// Traffic goes to the whole topic. Given the partitions that it was written for, each keeps its rate.
     fn fit_traffic(&self, mut plan: TrafficPlan, before: Option<usize>) -> TrafficPlan {
         let topic = &self.topics[0];
-        if let Some(before) = before {
+        // Traffic with sizes keeps its rate, which is that of the whole topic.
+        if let Some(before) = before.filter(|_| plan.bytes.is_some() || !plan.needs_sizes()) {
             let shared_by = if plan.partitioning.is_some() { before as u32 } else { 1 };
             let each = (plan.traffic.rate / shared_by).max(1);
             plan.traffic.rate = (each * topic.partitions as u32).min(RATE_MAX);
         }
         let in_turn = (topic.assignments.len() > 1).then_some(Partitioning::RoundRobin);
-        plan.partitioning = plan
-            .partitioning
-            .filter(|it| *it != Partitioning::RoundRobin && plan.bytes.is_none())
-            .or(in_turn);
+        plan.partitioning =
+            plan.partitioning.filter(|it| *it != Partitioning::RoundRobin).or(in_turn);
         plan.traffic.partition = PartitionId(0);
         plan
     }

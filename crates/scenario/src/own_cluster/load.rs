@@ -64,6 +64,7 @@ impl Scenario {
         let (mut new, mut producer) = (self.clone(), ProducerSetup::of(self));
         new.replace_load(Some(load), &mut producer);
         new.fit_script(self, producer);
+        Rc::make_mut(&mut new.deployment).capacity.0.has_read_preloads.0 = true;
         new
     }
 

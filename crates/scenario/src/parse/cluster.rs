@@ -44,7 +44,7 @@ pub(super) fn read(cursor: &mut Cursor<'_>) -> Parsed<ClusterSetup> {
             Field::Limit(limit) => {
                 _ = deployment.capacity.0.limits.insert(limit, cursor.limit(limit)?)
             }
-            Field::Broker(_, set) => set(&mut deployment.brokers, cursor.long_value(setting)?),
+            Field::Config(_, set) => set(&mut deployment, cursor.long_value(setting)?),
             _ => {}
         }
     }

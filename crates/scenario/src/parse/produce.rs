@@ -1,7 +1,8 @@
 //! The statements that write records.
 
+use highwater_engine::capacity::WRITE_RATE_MAX;
 use highwater_engine::command::{Command, Produce, RecordKey};
-use highwater_engine::traffic::{Partitioning, Producers, RATE_MAX, Traffic, TrafficPlan};
+use highwater_engine::traffic::{Partitioning, Producers, RECORD_RATE_MAX, Traffic, TrafficPlan};
 use highwater_input::units::exact_size;
 use highwater_protocol::produce::Acks;
 
@@ -103,7 +104,7 @@ pub(crate) fn produce(cursor: &mut Cursor<'_>, names: &mut Names) -> Parsed<Comm
 }
 
 /// `traffic 5/s [to orders-0] [keys=N] [acks=all|1|0] [retries=N]`, options in any order, or `traffic off`. `to` can name a
-/// topic, and does with `keys`. A rate such as `2MB/s` has no keys, and takes `producers=N [batch.size=16kB]`.
+/// topic, and does with `keys`. The rate can be `2MB/s`, and `record.size=200B` and `producers=N [batch.size=16kB]` can follow.
 pub(super) fn traffic(cursor: &mut Cursor<'_>, names: &Names) -> Parsed<Command> {
     if cursor.takes_word("off") {
         return Ok(Command::StopTraffic);
@@ -111,19 +112,24 @@ pub(super) fn traffic(cursor: &mut Cursor<'_>, names: &Names) -> Parsed<Command>
     let bytes = cursor.optional_speed()?;
     let rate = if bytes.is_some() { 1 } else { record_rate(cursor)? };
     let (mut target, mut keys, mut acks, mut retries) = (None, None, None, None);
-    let (mut count, mut batch_size) = (None, None);
+    let (mut count, mut batch_size, mut record_size) = (None, None, None);
     loop {
         if target.is_none() && cursor.takes_word("to") {
             target = Some(cursor.word(Kind::Partition)?);
-        } else if keys.is_none() && bytes.is_none() && cursor.takes_word("keys") {
+        } else if keys.is_none() && cursor.takes_word("keys") {
             cursor.equals()?;
             keys = Some(Partitioning::Keys(cursor.number(1, Partitioning::KEYS_MAX)?));
-        } else if count.is_none() && bytes.is_some() && cursor.takes_word("producers") {
+        } else if count.is_none() && cursor.takes_word("producers") {
             cursor.equals()?;
             count = Some(cursor.number(1, Producers::COUNT_MAX)?);
-        } else if batch_size.is_none() && bytes.is_some() && cursor.takes_word("batch.size") {
+        } else if batch_size.is_none() && cursor.takes_word("batch.size") {
             cursor.equals()?;
-            batch_size = Some(batch_bytes(cursor)?);
+            batch_size = Some(size_up_to(cursor, Producers::BATCH_SIZE_MAX.into())?);
+        } else if record_size.is_none() && cursor.takes_word("record.size") {
+            cursor.equals()?;
+            // Traffic has at least one record a second, and no more than the highest rate in bytes.
+            let most = bytes.unwrap_or(WRITE_RATE_MAX / u64::from(rate));
+            record_size = Some(size_up_to(cursor, most.min(Producers::BATCH_SIZE_MAX.into()))?);
         } else if acks.is_none() && cursor.takes_word("acks") {
             cursor.equals()?;
             acks = Some(cursor.value_as(Setting::Acks)?);
@@ -156,13 +162,13 @@ pub(super) fn traffic(cursor: &mut Cursor<'_>, names: &Names) -> Parsed<Command>
         retries,
         partitioning,
         bytes,
+        record_size,
         producers,
     }
     .into())
 }
 
-fn batch_bytes(cursor: &mut Cursor<'_>) -> Parsed<u32> {
-    let most = u64::from(Producers::BATCH_SIZE_MAX);
+fn size_up_to(cursor: &mut Cursor<'_>, most: u64) -> Parsed<u32> {
     let wrong = cursor.unexpected(vec![Alternative::Name(format!("1B … {}", exact_size(most)))]);
     let size = cursor.bytes(0)?.cast_unsigned();
     if (1..=most).contains(&size) {
@@ -178,14 +184,14 @@ fn is_count(text: &str) -> bool {
 
 fn record_rate(cursor: &mut Cursor<'_>) -> Parsed<u32> {
     let accepted = vec![
-        Alternative::Name(format!("1/s … {RATE_MAX}/s")),
+        Alternative::Name(format!("1/s … {RECORD_RATE_MAX}/s")),
         Alternative::Kind(Kind::Speed),
         Alternative::Word("off"),
     ];
     let wrong = cursor.unexpected(accepted);
     let digits = cursor.word(Kind::Count).ok().and_then(|spot| spot.text.strip_suffix("/s"));
     match digits.map(whole_number) {
-        Some(Ok(rate @ 1..=RATE_MAX)) => Ok(rate),
+        Some(Ok(rate @ 1..=RECORD_RATE_MAX)) => Ok(rate),
         Some(Ok(_)) => Err(wrong.with_problem(Problem::OutOfRange)),
         _ => Err(wrong),
     }

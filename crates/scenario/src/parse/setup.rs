@@ -218,7 +218,7 @@ impl<'t> Draft<'t> {
         Ok(())
     }
 
-    /// Puts the broker settings of the `set` lines into a deployment, and reports those that its version lacks.
+    /// Puts the settings of brokers and of the producer from the `set` lines into a deployment, and reports those that its version lacks.
     pub(crate) fn configure(
         &self,
         deployment: &mut Deployment,
@@ -227,7 +227,7 @@ impl<'t> Draft<'t> {
     ) {
         for (setting, given) in &self.timings {
             let row = setting.row();
-            let Field::Broker(get, set) = row.field else {
+            let Field::Config(get, set) = row.field else {
                 let (found, accepted) = (self.timing_names[setting], row.name_in(kafka));
                 if kafka.release().is_some() && accepted != Some(found) {
                     let error = ScenarioError::new(given.line, 1, Problem::NotInVersion(kafka));
@@ -237,9 +237,7 @@ impl<'t> Draft<'t> {
                 continue;
             };
             let problem = match &self.cluster {
-                Some(cluster)
-                    if get(&deployment.brokers) != get(&Deployment::default().brokers) =>
-                {
+                Some(cluster) if get(deployment) != get(&Deployment::default()) => {
                     Some(Problem::Repeated { before: cluster.line })
                 }
                 _ => (!(row.is_in)(kafka)).then_some(Problem::NotInVersion(kafka)),
@@ -247,7 +245,7 @@ impl<'t> Draft<'t> {
             errors.extend(
                 problem.map(|it| ScenarioError::new(given.line, 1, it).found(Some(row.text))),
             );
-            set(&mut deployment.brokers, given.value.encode_long());
+            set(deployment, given.value.encode_long());
         }
     }
 

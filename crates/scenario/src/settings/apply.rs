@@ -48,7 +48,7 @@ impl Scenario {
             Field::Other if setting == Setting::MaxPollRecords => {
                 config.group.0.map(|_| deployment.poll_limit(&None))
             }
-            Field::Broker(..)
+            Field::Config(..)
             | Field::Log(_)
             | Field::Limit(_)
             | Field::Timing(..)
@@ -128,6 +128,12 @@ impl Settings {
             })
         {
             Rc::make_mut(&mut deployment).min_insync_replicas = minimum;
+        }
+        if scenario.is_own_cluster && !deployment.capacity.0.preloads.is_empty() {
+            Rc::make_mut(&mut deployment).capacity.0.has_read_preloads.0 = true;
+        }
+        if scenario.limits_slow_traffic() {
+            Rc::make_mut(&mut deployment).capacity.0.sizes_all_traffic.0 = true;
         }
         if scenario.kept_timings.contains(&Setting::NetworkDelay) && scenario.has_sizes() {
             Rc::make_mut(&mut deployment).capacity.0.is_delay_chosen = true;

@@ -3,7 +3,7 @@
 use highwater_engine::application::Safeguard;
 use highwater_engine::capacity::Limit;
 use highwater_engine::config::Timings;
-use highwater_engine::deployment::{BrokerSettings, Deployment};
+use highwater_engine::deployment::Deployment;
 use highwater_engine::group::GroupConfig;
 use highwater_engine::mirror::MirrorConfig;
 use highwater_protocol::lag::Millis;
@@ -96,7 +96,7 @@ pub enum Kind {
 pub(crate) enum Field {
     Deployment(fn(&Deployment) -> u32, fn(&mut Deployment, u32)),
     /// Both `cluster` and `set` accept it.
-    Broker(fn(&BrokerSettings) -> Option<i64>, fn(&mut BrokerSettings, i64)),
+    Config(fn(&Deployment) -> Option<i64>, fn(&mut Deployment, i64)),
     /// Both `topic` and `set TOPIC` accept it.
     Log(LogSetting),
     Timing(fn(&Timings) -> Millis, fn(&mut Timings, Millis)),

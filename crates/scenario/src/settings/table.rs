@@ -9,6 +9,7 @@ use highwater_engine::deployment::LOG_DIRS_MAX;
 use highwater_engine::ledger::RECORDS_MAX;
 use highwater_protocol::KafkaVersion;
 use highwater_protocol::bandwidth::{self, FETCH_MAX};
+use highwater_protocol::buffer::{BUFFER_MEMORY, MAX_BLOCK};
 use highwater_protocol::client_library::ClientLibrary;
 use highwater_protocol::group::POLL_RECORDS_MAX;
 use highwater_protocol::internal_topics::{
@@ -71,11 +72,11 @@ macro_rules! field {
     (Deployment $(.$path:tt)+) => {
         Field::Deployment(|it| it$(.$path)+.encode(), |it, value| it$(.$path)+ = Encoded::decode(value))
     };
-    (Broker $(.$path:tt)+?) => {
-        Field::Broker(|broker| broker$(.$path)+.map(Encoded::encode_long), |broker, value| broker$(.$path)+ = Some(Encoded::decode_long(value)))
+    (Config $(.$path:tt)+?) => {
+        Field::Config(|config| config$(.$path)+.map(Encoded::encode_long), |config, value| config$(.$path)+ = Some(Encoded::decode_long(value)))
     };
-    (Broker $(.$path:tt)+) => {
-        Field::Broker(|broker| Some(broker$(.$path)+.encode_long()), |broker, value| broker$(.$path)+ = Encoded::decode_long(value))
+    (Config $(.$path:tt)+) => {
+        Field::Config(|config| Some(config$(.$path)+.encode_long()), |config, value| config$(.$path)+ = Encoded::decode_long(value))
     };
     ($variant:ident $(.$path:tt)+?) => {
         Field::$variant(|it| it$(.$path)+.map(Encoded::encode), |it, value| it$(.$path)+ = Some(Encoded::decode(value)))
@@ -98,7 +99,7 @@ const fn cluster(name: &'static str, kind: Kind, field: Field) -> Row {
     Row::new(Scope::Cluster, name, kind, field)
 }
 
-const fn broker(name: &'static str, kind: Kind, field: Field) -> Row {
+const fn config(name: &'static str, kind: Kind, field: Field) -> Row {
     Row::new(Scope::Set, name, kind, field)
 }
 
@@ -198,43 +199,49 @@ settings! {
     RequestTimeout: timing!("request.timeout.ms", request_timeout);
     RetryBackoff: timing!("retry.backoff.ms", retry_backoff);
     DeliveryTimeout: timing!("delivery.timeout.ms", delivery_timeout);
+    BufferMemory: config("buffer.memory", Bytes(1_024), field!(Config.producer_buffer.0.memory?))
+        .default(Release(|_| BUFFER_MEMORY.encode()));
+    MaxBlock: config("max.block.ms", MS_OR_ZERO, field!(Config.producer_buffer.0.max_block?))
+        .default(Release(|_| MAX_BLOCK.encode()));
+    MetadataRecovery: config("metadata.recovery.strategy", Words(&["none", "rebootstrap"]), field!(Config.producer_buffer.0.rebootstraps?))
+        .default(Release(|kafka| kafka.rebootstraps_by_default().encode())).only_in(KafkaVersion::has_rebootstrap);
     TransactionTimeout: timing!("transaction.timeout.ms", transaction_timeout);
     Boot: timing!("boot.ms", boot, DELAY);
     RestartPause: timing!("restart.pause.ms", restart_pause, DELAY);
-    RegistrationTimeout: broker("initial.broker.registration.timeout.ms", MS, field!(Broker.registration_timeout))
+    RegistrationTimeout: config("initial.broker.registration.timeout.ms", MS, field!(Config.brokers.registration_timeout))
         .only_in(|kafka| !kafka.uses_zookeeper());
-    LogDirFailureTimeout: broker("log.dir.failure.timeout.ms", Long(1), field!(Broker.log_dir_failure_timeout))
+    LogDirFailureTimeout: config("log.dir.failure.timeout.ms", Long(1), field!(Config.brokers.log_dir_failure_timeout))
         .only_in(KafkaVersion::has_log_dir_report_timeout);
-    Writeback: broker("writeback", Boolean, field!(Broker.has_writeback)).only_in(KafkaVersion::has_writeback);
-    FlushSchedulerInterval: broker("log.flush.scheduler.interval.ms", Long(1), field!(Broker.flush_scheduler_interval?));
-    RetentionCheckInterval: broker("log.retention.check.interval.ms", Long(1), field!(Broker.retention_check_interval.0?))
+    Writeback: config("writeback", Boolean, field!(Config.brokers.has_writeback)).only_in(KafkaVersion::has_writeback);
+    FlushSchedulerInterval: config("log.flush.scheduler.interval.ms", Long(1), field!(Config.brokers.flush_scheduler_interval?));
+    RetentionCheckInterval: config("log.retention.check.interval.ms", Long(1), field!(Config.brokers.retention_check_interval.0?))
         .default(Release(|_| CHECK_INTERVAL.encode()));
-    InitialTaskDelay: broker("log.initial.task.delay.ms", Long(0), field!(Broker.initial_task_delay.0?))
+    InitialTaskDelay: config("log.initial.task.delay.ms", Long(0), field!(Config.brokers.initial_task_delay.0?))
         .default(Release(|_| FIRST_CHECK.encode()));
-    RemoteLogTaskInterval: broker("remote.log.manager.task.interval.ms", Long(1), field!(Broker.remote_log_task_interval.0?))
+    RemoteLogTaskInterval: config("remote.log.manager.task.interval.ms", Long(1), field!(Config.brokers.remote_log_task_interval.0?))
         .default(Release(|_| TASK_INTERVAL.encode())).only_in(KafkaVersion::has_tiered_storage);
-    LastTieredOffset: broker("follower.fetch.last.tiered.offset.enable", Boolean, field!(Broker.fetches_last_tiered_offset.0))
+    LastTieredOffset: config("follower.fetch.last.tiered.offset.enable", Boolean, field!(Config.brokers.fetches_last_tiered_offset.0))
         .only_in(KafkaVersion::has_last_tiered_offset);
-    SegmentDeleteDelay: broker("log.segment.delete.delay.ms", Long(0), field!(Broker.segment_delete_delay.0?))
+    SegmentDeleteDelay: config("log.segment.delete.delay.ms", Long(0), field!(Config.brokers.segment_delete_delay.0?))
         .default(Release(|_| DELETE_DELAY.encode()));
-    ReplicaFetchMaxBytes: broker("replica.fetch.max.bytes", FETCH_SIZE, field!(Broker.fetch_sizes.0.partition?))
+    ReplicaFetchMaxBytes: config("replica.fetch.max.bytes", FETCH_SIZE, field!(Config.brokers.fetch_sizes.0.partition?))
         .default(Release(|_| FETCH_MAX));
-    ReplicaSocketBuffer: broker("replica.socket.receive.buffer.bytes", SOCKET_BUFFER, field!(Broker.fetch_sizes.0.socket?))
+    ReplicaSocketBuffer: config("replica.socket.receive.buffer.bytes", SOCKET_BUFFER, field!(Config.brokers.fetch_sizes.0.socket?))
         .default(Release(|_| bandwidth::SOCKET_BUFFER));
-    OffsetsReplicationFactor: broker("offsets.topic.replication.factor", COUNT, field!(Broker.offsets_replication_factor?))
+    OffsetsReplicationFactor: config("offsets.topic.replication.factor", COUNT, field!(Config.brokers.offsets_replication_factor?))
         .default(Release(|_| REPLICATION_FACTOR.into()));
-    OffsetsRetention: broker("offsets.retention.minutes", Number(1, INT_MAX), field!(Broker.offsets_retention_minutes?))
+    OffsetsRetention: config("offsets.retention.minutes", Number(1, INT_MAX), field!(Config.brokers.offsets_retention_minutes?))
         .default(Release(default_offsets_retention_minutes));
-    OffsetsRetentionCheckInterval: broker("offsets.retention.check.interval.ms", Long(1), field!(Broker.offsets_retention_check_interval));
-    TransactionReplicationFactor: broker("transaction.state.log.replication.factor", COUNT, field!(Broker.transaction_replication_factor?))
+    OffsetsRetentionCheckInterval: config("offsets.retention.check.interval.ms", Long(1), field!(Config.brokers.offsets_retention_check_interval));
+    TransactionReplicationFactor: config("transaction.state.log.replication.factor", COUNT, field!(Config.brokers.transaction_replication_factor?))
         .default(Release(|_| REPLICATION_FACTOR.into())).only_in(KafkaVersion::has_transactions);
-    TransactionMinIsr: broker("transaction.state.log.min.isr", COUNT, field!(Broker.transaction_min_isr?))
+    TransactionMinIsr: config("transaction.state.log.min.isr", COUNT, field!(Config.brokers.transaction_min_isr?))
         .default(Release(|_| TRANSACTION_MIN_ISR.into())).only_in(KafkaVersion::has_transactions);
-    MinSessionTimeout: broker("group.min.session.timeout.ms", MS_OR_ZERO, field!(Broker.min_session_timeout?))
+    MinSessionTimeout: config("group.min.session.timeout.ms", MS_OR_ZERO, field!(Config.brokers.min_session_timeout?))
         .default(Release(|_| MIN_SESSION_TIMEOUT.encode()));
-    MaxSessionTimeout: broker("group.max.session.timeout.ms", MS, field!(Broker.max_session_timeout?))
+    MaxSessionTimeout: config("group.max.session.timeout.ms", MS, field!(Config.brokers.max_session_timeout?))
         .default(Release(|kafka| max_session_timeout(kafka).encode()));
-    ConsumerSessionTimeout: broker("group.consumer.session.timeout.ms", MS, field!(Broker.consumer_session_timeout?))
+    ConsumerSessionTimeout: config("group.consumer.session.timeout.ms", MS, field!(Config.brokers.consumer_session_timeout?))
         .default(Release(|_| CONSUMER_SESSION_TIMEOUT.encode())).only_in(|kafka| kafka.finalize(None).unwrap_or(kafka).has_group_shares());
 
     Consumers: group("consumers", Words(&["0", "1", "2", "3", "4", "5", "6", "7", "8"]), field!(Group.consumers))

@@ -123,7 +123,7 @@ impl Row {
                 exact_size(bytes)
             }
             (_, Field::Log(setting)) => setting.text(value),
-            (Kind::Long(_), _) => value.to_string(),
+            (Kind::Long(_) | Kind::Bytes(_), _) => value.to_string(),
             _ => self.write(value as u32),
         }
     }
@@ -173,8 +173,8 @@ impl Row {
             (Fallback::Engine, Field::Timing(get, _)) => {
                 Some(get(&Timings::defaults_in(kafka)).encode())
             }
-            (Fallback::Engine, Field::Broker(get, _)) => {
-                return get(&Deployment::default().brokers).map(|value| self.write_long(value));
+            (Fallback::Engine, Field::Config(get, _)) => {
+                return get(&Deployment::default()).map(|value| self.write_long(value));
             }
             (Fallback::Engine, Field::Log(_) | Field::Limit(_)) => None,
             (Fallback::Engine, Field::Mirror(get, _)) => get(&MirrorConfig::default()),

@@ -9,6 +9,7 @@ use crate::branches::{BranchId, Branches};
 use crate::budget::Exhaustion;
 use crate::fit::Fit;
 use crate::generations::Generations;
+use crate::long_run::can_be_shorter;
 use crate::model::Scenario;
 use crate::outcome::RunOutcome;
 use crate::recording::{Keep, Recording};
@@ -107,9 +108,18 @@ impl Timeline {
         fit: Fit,
         keep: Keep,
     ) -> Result<Timeline, ConfigError> {
-        let start = settings.start_clusters(&scenario)?;
-        let mut recording = Recording::new(start, keep);
-        let played = run::play(&scenario, &settings, fit, &mut recording);
+        let attempt = |scenario: &Scenario| {
+            let mut recording = Recording::new(settings.start_clusters(scenario)?, keep);
+            let played = run::play(scenario, &settings, fit, &mut recording);
+            Ok((recording, played))
+        };
+        let first = if scenario.exceeds_record_limit() { None } else { Some(attempt(&scenario)?) };
+        let (mut recording, played) = match first {
+            Some((recording, played)) if !can_be_shorter(&recording, &played.end) => {
+                (recording, played)
+            }
+            _ => attempt(&scenario.as_long_run())?,
+        };
         let script_duration = recording.head().now();
         recording.settle(usize::MAX);
         let end = recording.len();

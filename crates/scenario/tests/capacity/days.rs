@@ -120,8 +120,11 @@ fn a_step_costs_the_same_after_many_commits() {
 #[test]
 fn a_limit_names_what_used_it() {
     for (script, expense) in [
-        ("traffic 100/s to t", Expense::TrafficInRecords),
-        ("group consumers=1 each=500ms;traffic 8MB/s to t", Expense::Unsteady(Activity::Groups)),
+        ("throttle 0 5/s;traffic 8/s to t", Expense::Unsteady(Activity::Machines)),
+        (
+            "group consumers=1 fails=5 retries=100 each=1min queue=3;traffic 8MB/s to t",
+            Expense::Unsteady(Activity::Groups),
+        ),
     ] {
         let text = format!(
             "brokers=1 offsets.topic.replication.factor=1;topic t rf=1 partitions=8;{script};wait 1d"
@@ -166,7 +169,7 @@ fn a_mirror_keeps_copying_its_backlog_after_a_failover() {
 #[test]
 fn the_writes_of_a_long_outage_are_rejected() {
     assert_near(
-        bytes(&play("brokers=3;topic t rf=3;traffic 1MB/s;wait 1min;stop all crash;wait 1h"))
+        bytes(&play("brokers=3 metadata.recovery.strategy=none;topic t rf=3;traffic 1MB/s;wait 1min;stop all crash;wait 1h"))
             .rejected,
         3_480 * MB,
         1,

@@ -139,7 +139,10 @@ fn wrong_options_are_errors() {
         ("1MB/s producers=0", "100000"),
         ("1MB/s batch.size=1kB", "producers"),
         ("1MB/s producers=1 batch.size=2MB", "1MiB"),
-        ("5/s producers=1", "found `producers`"),
+        ("5/s record.size=2MB", "1MiB"),
+        ("100B/s record.size=1kB", "100B"),
+        ("1000000/s record.size=20kB", "10kB"),
+        ("5/s keys=10001", "10000"),
     ] {
         let errors =
             Scenario::parse(&text(&format!("{START}; traffic {options}"))).expect_err(options);

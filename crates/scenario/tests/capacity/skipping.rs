@@ -105,7 +105,8 @@ fn ten_times_the_data_takes_about_as_many_steps() {
     let failure = Failure::named("disk-dies").expect("it exists");
     let [small, large] =
         [1_000, 10_000].map(|size| loaded(failure, Load { size: size * GB, ..Load::MEDIUM }, 1));
-    assert_near(small.last().now(), 11_111_000, 1);
+    // The leader also sends the writes to its other follower and to the consumer.
+    assert_near(small.last().now(), 1_000 * GB / (100 - 3 * 5) / 1_000, 1);
     assert!(large.len() < 2 * small.len(), "{} and {}", small.len(), large.len());
 }
 

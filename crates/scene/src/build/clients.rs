@@ -38,7 +38,9 @@ pub(super) fn producer_error(cluster: &Cluster) -> Option<ProducerError> {
         Some(retry) => retry.error,
         None => match cluster.partitions().find_map(|id| cluster.final_error(id))? {
             FinalError::Error(error) => error,
-            FinalError::Expired => WriteError::Code(ErrorCode::RequestTimedOut),
+            FinalError::Expired | FinalError::Blocked => {
+                WriteError::Code(ErrorCode::RequestTimedOut)
+            }
         },
     };
     let name = match error {

@@ -37,6 +37,8 @@ pub(super) fn of(cluster: &Cluster, scene: &Scene) -> Writes {
         held: in_batches + cluster.traffic().buffered(),
         held_bytes,
         is_slowed: cluster.traffic().slowdowns().next().is_some(),
+        buffer: cluster.buffer_use(),
+        record_size: ledger.record_unit(),
     }
 }
 

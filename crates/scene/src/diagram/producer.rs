@@ -12,7 +12,7 @@ use highwater_phrase::picture;
 use super::canvas::{Canvas, class, menu_dots, rect, when};
 use super::target::{PictureTerm, TargetKind};
 use super::text::{LINE, Line};
-use super::{Diagram, records};
+use super::{Diagram, progress, records};
 use crate::draw::{Shape, Style, key};
 use crate::layout::Box4;
 use crate::writes::{WriteView, Writes};
@@ -144,6 +144,7 @@ pub(super) fn draw(canvas: &mut Canvas<'_>) -> Vec<(u32, Box4)> {
         after.say(notes)
     }
     shapes.extend(text.shapes.into_iter().chain(after.shapes));
+    shapes.extend(writes.buffer_percent().map(|percent| progress::gauge(area, percent)));
     canvas.part(key::PRODUCER, shapes);
     placed.into_iter().map(|(write, place)| (write.id, place)).collect()
 }

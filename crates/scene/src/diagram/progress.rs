@@ -71,11 +71,14 @@ pub(super) fn of_replica(diagram: &Diagram<'_>, lane: &LaneView, area: Box4) -> 
     Some(Shape::group(u32::MAX - 2, class([]), (0, 0), shapes))
 }
 
-/// A gauge along the lower edge of a broker's card.
 pub(super) fn of_disk(diagram: &Diagram<'_>, broker: u8, card: Box4) -> Option<Shape> {
-    let percent = diagram.sizes(broker)?.percent_full?;
+    Some(gauge(card, diagram.sizes(broker)?.percent_full?))
+}
+
+/// How full a disk or a buffer is, along the lower edge of its card.
+pub(super) fn gauge(card: Box4, percent: u8) -> Shape {
     let area = Box4 { x: card.x + 6, y: card.bottom() - 2, w: card.w - 12, h: 2 };
-    Some(rect([Style::Gauge, when(percent >= NEARLY_FULL, Style::Bad)], filled(area, percent), 1))
+    rect([Style::Gauge, when(percent >= NEARLY_FULL, Style::Bad)], filled(area, percent), 1)
 }
 
 pub(super) fn describe(diagram: &Diagram<'_>) -> impl Iterator<Item = String> {

@@ -172,14 +172,24 @@ impl Arguments<'_> {
     }
 
     pub(super) fn sized_traffic(&mut self) -> Command {
-        let traffic = Traffic { partition: self.topic(), rate: 1, acks: self.acks() };
+        let (rate, bytes, record_size) = self.pick(&[
+            (1, Some(100_000), None),
+            (1, Some(1_000_000), None),
+            (1, Some(4_000_000), None),
+            (1, Some(1_000_000), Some(500_000)),
+            (3, None, Some(1_000)),
+            (500, None, None),
+        ]);
+        let traffic = Traffic { partition: self.topic(), rate, acks: self.acks() };
         let is_spread =
             self.cluster.topic_partitions(traffic.partition).count() > 1 && self.random.one_in(2);
         TrafficPlan {
             traffic,
             retries: None,
-            partitioning: is_spread.then_some(Partitioning::RoundRobin),
-            bytes: Some(self.pick(&[100_000, 1_000_000, 4_000_000])),
+            partitioning: is_spread
+                .then(|| self.pick(&[Partitioning::RoundRobin, Partitioning::Keys(20)])),
+            bytes,
+            record_size,
             producers: self
                 .pick(&[None, Some(1), Some(1), Some(20), Some(500)])
                 .map(|count| Producers { count, batch_size: Producers::BATCH_SIZE }),

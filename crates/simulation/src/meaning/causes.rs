@@ -1,5 +1,6 @@
 //! The cause of a result: each decision was made in its run, and a changed one differs between the runs.
 
+use highwater_engine::capacity::Limit;
 use highwater_engine::command::Stop;
 use highwater_engine::event::ElectedFrom;
 use highwater_engine::ledger::ProduceOutcome;
@@ -167,6 +168,10 @@ fn was_made(evidence: &Evidence<'_>, decision: &Decision) -> Option<bool> {
             !is_acked && !has_attempt(limit + 2) && (limit == 0 || has_attempt(limit + 1))
         }
         DecisionKind::CopiedLog { broker, size, .. } => state.has_process(broker) && !state.isr(id).contains(broker) && size > 0,
+        DecisionKind::BufferFilled => facts.any(|fact| matches!(fact, Fact::BufferFull { .. })),
+        DecisionKind::HadNoMetadata => facts.any(|fact| matches!(fact, Fact::SendAwaitsMetadata)),
+        DecisionKind::SlowLeader(slow) => state.hosts().limit(slow, Limit::NetworkSpeed).or(state.hosts().limit(slow, Limit::DiskSpeed)).is_some() && state.traffic().slowdowns().any(|slowdown| slowdown.broker == slow && slowdown.is_leader),
+        DecisionKind::SlowFollower(slow) => run.acks() == Acks::All && state.traffic().slowdowns().any(|slowdown| slowdown.broker == slow && !slowdown.is_leader),
         DecisionKind::Relayed => facts.any(|fact| matches!(fact, Fact::EventRelayed { .. })),
         DecisionKind::NotRelayed => end.one_sided_events().any(|(event, _)| Some(event) == decision.record.as_ref()),
         DecisionKind::TransactionOpen => state.ledger().has_transactions(),

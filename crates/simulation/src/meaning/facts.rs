@@ -258,6 +258,10 @@ impl Said<'_> {
             Fact::DiskFilled { broker, size, .. } => super::sizes::is_full(state, broker, size),
             Fact::ProducersSlowed { .. }
             | Fact::LeaderSaturated { .. }
+            | Fact::BufferFull { .. }
+            | Fact::SendAwaitsMetadata
+            | Fact::SendTimedOut { .. }
+            | Fact::SendResumed
             | Fact::ProducersCaughtUp { .. } => super::producers::fact_holds(state, &event.fact),
             Fact::LogRecoveryStarted { broker, bytes, .. } => {
                 bytes <= state.hosts().disk_used(broker) && !state.broker(broker)?.is_up()

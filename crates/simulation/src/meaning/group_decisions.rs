@@ -1,6 +1,7 @@
 //! A group's decision is checked against the state at its position, and against what became of its record.
 
 use highwater_engine::application::Safeguard;
+use highwater_engine::capacity::Limit;
 use highwater_engine::consumer::LogEdge;
 use highwater_engine::group::CommitTime;
 use highwater_engine::{Fact, Node, Stop};
@@ -23,11 +24,14 @@ pub(super) fn was_made(
     let config = group.config();
     let record = decision.record.as_ref().and_then(|name| end.record_named(name));
     let times = record.map(|record| group.times_done(record));
+    let is_repeated = times.map(|times| times >= 2 || at_end.repeated_bytes() > 0);
     let member = |consumer| group.members().find(|member| member.id.consumer == consumer);
     let others_with_lag = |consumer| {
         let others = member(consumer)?.reading.iter().filter(|(other, _)| **other != id);
         Some(others.filter(|(other, _)| group.lag(**other).is_some_and(|lag| lag > 0)).count())
     };
+    let is_busy =
+        |consumer| Some(!member(consumer)?.work.is_empty() || group.read_limit(id).is_some());
     let is_gone = |member, why| evidence.has(|fact| *fact == Fact::MemberGone { member, why });
     let has = |safeguard| at_end.application().get(safeguard) == Some(true);
     Some(match kind {
@@ -40,10 +44,10 @@ pub(super) fn was_made(
         | GroupDecision::AppliedAgain(_)
         | GroupDecision::AppliedLate(_) => times? >= 2,
         GroupDecision::CrashedBeforeCommit(consumer) => {
-            times? >= 2 && evidence.has(|fact| matches!(*fact, Fact::MemberStopped { member, how } if member == consumer && how != Stop::Clean))
+            is_repeated? && evidence.has(|fact| matches!(*fact, Fact::MemberStopped { member, how } if member == consumer && how != Stop::Clean))
         }
         GroupDecision::PolledTooLate(consumer) => {
-            times? >= 2 && is_gone(consumer, MemberGone::PolledTooLate)
+            is_repeated? && is_gone(consumer, MemberGone::PolledTooLate)
         }
         GroupDecision::SkippedByInbox(_) => group.results().deduplicated.contains(&record?),
         GroupDecision::DiscardedLate(_) => group.results().discarded.contains(&record?),
@@ -60,10 +64,17 @@ pub(super) fn was_made(
                     .has(|fact| matches!(fact, Fact::PositionReset { from, to, .. } if from < to))
         }
         GroupDecision::Overloaded(consumer) => {
-            others_with_lag(consumer)? == 0 && !member(consumer)?.work.is_empty()
+            others_with_lag(consumer)? == 0 && is_busy(consumer)?
         }
         GroupDecision::ReadSeveral { member: consumer, partitions } => {
-            others_with_lag(consumer)? + 1 == partitions && !member(consumer)?.work.is_empty()
+            others_with_lag(consumer)? + 1 == partitions && is_busy(consumer)?
+        }
+        GroupDecision::BrokerTooSlow(broker) => {
+            let limits = [Limit::NetworkSpeed, Limit::DiskSpeed];
+            state.leader(id)? == broker && limits.iter().any(|limit| state.hosts().limit(broker, *limit).is_some())
+        }
+        GroupDecision::PollsTooSlowly(consumer) => {
+            (config.each + member(consumer)?.slow) * 500 > config.max_poll_interval
         }
         GroupDecision::Paused(consumer) => member(consumer)?.reading.get(&id)?.is_paused,
         GroupDecision::Sought(consumer) => evidence

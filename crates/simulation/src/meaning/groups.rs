@@ -50,10 +50,11 @@ pub(super) fn skipped(
 pub(super) fn reprocessed(state: State<'_>, failed_over: Option<Pair<'_>>) -> u64 {
     let Some(pair) = failed_over else {
         let preloaded = state.config().preloads.iter().map(|preload| preload.count).sum();
-        return amount(
-            (preloaded..state.ledger().record_count())
-                .filter_map(|id| repeated_size(state, RecordId(id))),
-        );
+        // No event shows the polls from the middle of a record.
+        let parts =
+            state.groups().map(|group| group.repeated_bytes()).max().filter(|bytes| *bytes > 0);
+        let records = preloaded..state.ledger().record_count();
+        return amount(records.filter_map(|id| repeated_size(state, RecordId(id))).chain(parts));
     };
     let in_source = (0..pair.source.ledger().record_count())
         .filter_map(|id| repeated_size(State(pair.source), RecordId(id)));

@@ -92,8 +92,13 @@ impl Subject<'_> {
                 is_fetched && batch.part != highwater_engine::transactions::TransactionPart::None
             }
             Statement::Polled(id) => {
+                let is_inside = |record| {
+                    let mut begun = state.groups().flat_map(|group| group.records_in_progress());
+                    begun.any(|pair| pair == (*id, record))
+                };
                 is_fetched
                     && evidence.has(|it| matches!(it, Fact::Polled { member, .. } if member == id))
+                    || records(batch).any(is_inside)
             }
             Statement::Cleaned => {
                 is_committed

@@ -357,10 +357,15 @@ impl<'a> Measured<'a> {
             }
             Measure::Rebalancing => times.rebalancing,
             Measure::AckTime => self.ack_times()[0],
-            Measure::WriteRateDrop | Measure::Expired | Measure::NeverSent => {
-                producers::value(run, measure)
-            }
+            Measure::WriteRateDrop
+            | Measure::Expired
+            | Measure::NeverSent
+            | Measure::Blocked
+            | Measure::SendTimeouts => producers::value(run, measure),
             Measure::Acknowledged
+            | Measure::Keys
+            | Measure::LagRecords
+            | Measure::LagTime
             | Measure::AchievedRate
             | Measure::OfferedRate
             | Measure::Waiting

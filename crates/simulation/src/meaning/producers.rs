@@ -1,13 +1,14 @@
 //! What is said about producers that slow down.
 
 use highwater_answers::assessment::Measure;
-use highwater_engine::capacity::Limit;
-use highwater_engine::traffic::Slowdown;
+use highwater_engine::capacity::{Amount, Limit};
+use highwater_engine::traffic::{BlockCause, RECORD_SIZE, Slowdown};
 use highwater_engine::{Fact, PartitionId};
 use highwater_protocol::BrokerId;
 use highwater_protocol::produce::Acks;
 use highwater_scenario::Timeline;
 
+use super::evidence::Evidence;
 use super::sizes;
 use super::state::State;
 
@@ -23,10 +24,54 @@ pub(super) fn fact_holds(state: State<'_>, fact: &Fact) -> bool {
             is_limited_leader(state, partition, broker)
                 && is_slowed(state, partition, broker, [rate, offered])
         }
+        // A simulated record is accepted whole if it leaves the buffer at once.
+        Fact::BufferFull { memory } => {
+            let largest = state.traffic().plans().map(|plan| plan.byte_rate()).max().unwrap_or(0);
+            held_bytes(state) + 8 * largest >= memory
+        }
+        Fact::SendAwaitsMetadata => !is_served(state),
+        Fact::SendTimedOut { time } => time == state.deployment().producer_buffer.0.max_block(),
+        Fact::SendResumed => {
+            state.buffer_use().is_none_or(|buffer| buffer.blocked_by.is_none())
+                || state.traffic().plans().count() > 1
+        }
         _ => {
             state.traffic().slowdowns().all(|slowdown| Some(slowdown.partition) != fact.partition())
         }
     }
+}
+
+/// Whether the application has been unable to write for this cause.
+pub(super) fn has_blocked(evidence: &Evidence<'_>, state: State<'_>, cause: BlockCause) -> bool {
+    let is_announced = |fact: &Fact| match cause {
+        BlockCause::NoMetadata => matches!(fact, Fact::SendAwaitsMetadata),
+        _ => matches!(
+            fact,
+            Fact::BufferFull { .. }
+                | Fact::ProducersSlowed { .. }
+                | Fact::LeaderSaturated { .. }
+                | Fact::SendAwaitsMetadata
+        ),
+    };
+    evidence.has(is_announced) && state.traffic().shortfall().blocked > 0
+}
+
+/// What the producer holds. A record without a size has the default one.
+fn held_bytes(state: State<'_>) -> u64 {
+    let batches = state.producer().pending.keys().map(|id| state.ledger().batch(*id));
+    let sizes = batches
+        .map(|batch| state.ledger().batch_size(batch).max(u64::from(batch.count * RECORD_SIZE)));
+    sizes.sum::<u64>()
+        + state.traffic().buffered_bytes().max(u64::from(state.traffic().buffered() * RECORD_SIZE))
+}
+
+/// Whether a running broker has a request of the producer, and can respond.
+fn is_served(state: State<'_>) -> bool {
+    let mut pending = state.producer().pending.iter();
+    pending.any(|(id, request)| {
+        let batch = state.ledger().batch(*id);
+        request.to.is_some() && state.serves_producer(batch.partition, batch.acks)
+    })
 }
 
 pub(super) fn status_holds(state: State<'_>, slowdown: &Slowdown) -> bool {
@@ -89,9 +134,14 @@ pub(super) fn value(run: &Timeline, measure: Measure) -> u64 {
     let clusters =
         [run.last_clusters().source()].into_iter().chain(run.pair().map(|pair| pair.target));
     let shortfalls = clusters.map(|cluster| cluster.traffic().shortfall());
+    let in_unit = |bytes| {
+        Amount::in_unit(0, bytes, run.last_clusters().source().ledger().record_unit()).number()
+    };
     match measure {
-        Measure::Expired => shortfalls.map(|shortfall| shortfall.expired).sum(),
-        Measure::NeverSent => shortfalls.map(|shortfall| shortfall.never_sent).sum(),
+        Measure::Expired => in_unit(shortfalls.map(|shortfall| shortfall.expired).sum()),
+        Measure::NeverSent => in_unit(shortfalls.map(|shortfall| shortfall.never_sent).sum()),
+        Measure::Blocked => shortfalls.map(|shortfall| shortfall.blocked).sum(),
+        Measure::SendTimeouts => shortfalls.map(|shortfall| shortfall.timeouts).sum(),
         _ => shortfalls
             .map(|shortfall| shortfall.offered_rate - shortfall.achieved_rate)
             .fold(0, Ord::max),

@@ -40,6 +40,8 @@ pub(super) struct Tally {
     acknowledged_bytes: u64,
     /// The skips, in which acknowledgements go on if they did before.
     skips: Vec<Range<Millis>>,
+    /// The times that a leader needs for batches with sizes. Such a batch is appended at once, and the next one waits.
+    appends: Vec<Range<Millis>>,
 }
 
 impl Tally {
@@ -68,9 +70,17 @@ impl Tally {
                         batch.acked_append.filter(|_| state.ledger().batch_size(batch) > 0)
                     {
                         // It stands for many requests, which are acknowledged while it is copied.
-                        let seconds =
-                            (state.ledger().run_time(append.at)..event.at).rev().step_by(1_000);
-                        tally.ack_times.extend(seconds.take(batch.count as usize));
+                        let copy = state.ledger().run_time(append.at)..event.at;
+                        let step = (copy.end.saturating_sub(copy.start) / u64::from(batch.count))
+                            .max(1_000);
+                        let times = copy.rev().step_by(step as usize);
+                        tally.ack_times.extend(times.take(batch.count as usize));
+                        if let Some(speed) = super::sizes::append_speed(state, append.broker) {
+                            // A skip adds to the size, and a record has a second of writes without it.
+                            let time = (state.ledger().batch_size(batch) * 1_000 / speed)
+                                .min(u64::from(batch.count) * 1_000);
+                            tally.appends.push(event.at..event.at + time + 1_000);
+                        }
                     }
                 }
                 Fact::Refused { .. } => {
@@ -114,6 +124,9 @@ impl Tally {
         times
             .windows(2)
             .filter(|it| it[1] - it[0] > TOLERANCE_MS + skipped(it[0], it[1]))
+            .filter(|gap| {
+                !self.appends.iter().any(|time| time.start == gap[0] && gap[1] <= time.end)
+            })
             .map(|it| it[1] - it[0])
             .collect()
     }

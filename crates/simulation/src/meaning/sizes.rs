@@ -201,3 +201,9 @@ pub(super) fn amount(sizes: impl IntoIterator<Item = u64>) -> u64 {
         sizes.into_iter().fold((0, 0), |(count, bytes), size| (count + 1, bytes + size));
     if bytes > 0 { bytes } else { count }
 }
+
+/// The lower of a broker's network speed and disk speed.
+pub(super) fn append_speed(state: State<'_>, broker: BrokerId) -> Option<u64> {
+    let limits = [Limit::NetworkSpeed, Limit::DiskSpeed];
+    limits.iter().filter_map(|limit| Some(state.hosts().limit(broker, *limit)?.bytes)).min()
+}

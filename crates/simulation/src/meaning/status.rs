@@ -167,6 +167,7 @@ fn holds<'a>(
             state.producer().metadata.leader(id).and_then(|it| it.leader) != Some(state.leader(id)?)
         }
         Status::Slowdown(ref slowdown) => super::producers::status_holds(state, slowdown),
+        Status::SendBlocks(cause) => super::producers::has_blocked(evidence, state, cause),
         Status::CatchUp(ref copy) => super::sizes::catches_up(state, copy)?,
         Status::Bottleneck(ref copy) => super::sizes::is_bottleneck(state, copy)?,
         Status::LogRecovery(id, ms) => {

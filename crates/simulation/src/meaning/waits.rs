@@ -5,11 +5,13 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use highwater_engine::broker::Broker;
 use highwater_engine::command::Command;
 use highwater_engine::consumer::Seeking;
 use highwater_engine::group_status::GroupStatus;
 use highwater_engine::ledger::ProduceOutcome;
 use highwater_engine::mirror::Site;
+use highwater_engine::traffic::RECORD_SIZE;
 use highwater_engine::transactions::TransactionPart;
 use highwater_engine::{Cluster, Fact, PartitionId};
 use highwater_protocol::lag::Millis;
@@ -123,13 +125,22 @@ impl ObservedWaits {
         self.at_most = self.at_most.max(at_most);
     }
 
+    /// Where a broker has a speed, a record with a size can wait while the consumer reads the bytes before it.
+    fn note_stall(&mut self, state: &Cluster, time: Option<Millis>) {
+        let has_speed =
+            |broker: &Broker| super::sizes::append_speed(State(state), broker.id).is_some();
+        if !(state.has_sizes() && state.brokers().iter().any(has_speed)) {
+            self.consumer_stall = self.consumer_stall.max(time.unwrap_or(0));
+        }
+    }
+
     fn observe_fetch(&mut self, state: &Cluster, reader: &mut Reader, count: u32) {
         let read = state.consumer().into_iter().flat_map(|consumer| &consumer.read);
         for (_, entry) in read.rev().take(count as usize) {
             if reader.finished.insert(entry.record) {
                 self.note(reader.age(state, entry.record));
                 let stall = time_since_commit(state, reader, entry.record);
-                self.consumer_stall = self.consumer_stall.max(stall.unwrap_or(0));
+                self.note_stall(state, stall);
             }
         }
     }
@@ -159,8 +170,7 @@ impl ObservedWaits {
                 );
                 for record in &candidates {
                     let (played, total) = reader.age(state, *record);
-                    let work = (longest + reader.slowest)
-                        * Millis::from(state.ledger().records_in(*record));
+                    let work = (longest + reader.slowest) * records_at_most(state, *record);
                     let is_certain = candidates.len() == 1 && reader.finished.insert(*record);
                     let at_least = if is_certain { played.saturating_sub(work) } else { 0 };
                     self.note((at_least, total.saturating_sub(shortest)));
@@ -176,7 +186,7 @@ impl ObservedWaits {
                 consumer.reach(known.partition, known.position);
             }
             let backlog = self.observe_backlog(state, &consumer, known.partition, &|_| false);
-            self.consumer_stall = self.consumer_stall.max(backlog.certain_age.unwrap_or(0));
+            self.note_stall(state, backlog.certain_age);
         }
         for (group, mut reader) in state.groups().zip(groups) {
             for partition in group.partitions() {
@@ -244,4 +254,9 @@ fn is_receipt(fact: &Fact) -> bool {
 
 fn time_since_commit(state: &Cluster, reader: &Reader, record: RecordId) -> Option<Millis> {
     Some(state.node_time() - State(state).batch_of(record)?.committed_at?.max(reader.created_at))
+}
+
+/// How many of Kafka's records a record can stand for. The generated traffic has none below the default size.
+fn records_at_most(state: &Cluster, record: RecordId) -> u64 {
+    state.ledger().size_of(record).div_ceil(RECORD_SIZE.into()).max(1)
 }

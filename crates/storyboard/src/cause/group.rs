@@ -8,6 +8,7 @@ pub(super) mod waits;
 use highwater_engine::Node;
 use highwater_phrase::{Locale, decisions as words};
 use highwater_protocol::lag::Millis;
+use highwater_protocol::{BrokerId, BrokerSet};
 
 use super::{IsrSize, Question};
 use crate::label::short_duration;
@@ -87,6 +88,10 @@ pub enum GroupDecision {
         member: u8,
         partitions: usize,
     },
+    /// The network or the disk of this leader could not send the records any faster.
+    BrokerTooSlow(BrokerId),
+    /// A full poll takes this consumer longer than `max.poll.interval.ms`.
+    PollsTooSlowly(u8),
     /// The application had paused the record's partition.
     Paused(u8),
     OneWorkerPerKey,
@@ -131,6 +136,8 @@ impl GroupDecision {
             Self::NoMembers
             | Self::Working { .. }
             | Self::Slow(_)
+            | Self::BrokerTooSlow(_)
+            | Self::PollsTooSlowly(_)
             | Self::TookOver(_)
             | Self::Overloaded(_)
             | Self::ReadSeveral { .. }
@@ -171,6 +178,10 @@ impl GroupDecision {
             Self::ReadSeveral { member, partitions } => {
                 words::read_several(lang, name(member), partitions)
             }
+            Self::BrokerTooSlow(broker) => {
+                words::broker_too_slow(lang, locale.broker_names(BrokerSet::of(broker)))
+            }
+            Self::PollsTooSlowly(member) => words::polls_too_slowly(lang, name(member)),
             Self::Paused(member) => words::paused(lang, name(member)),
             Self::Sought(member) => words::sought(lang, name(member), record),
             Self::CommittedInTime(member) => words::committed_in_time(lang, name(member), record),

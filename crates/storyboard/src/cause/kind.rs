@@ -139,6 +139,14 @@ pub enum DecisionKind {
         size: u64,
         rate: u64,
     },
+    /// Writes that waited had filled `buffer.memory`.
+    BufferFilled,
+    /// `send()` blocked, because the producer reached no broker and had no metadata.
+    HadNoMetadata,
+    /// The network or the disk of this leader could not take the writes any faster.
+    SlowLeader(BrokerId),
+    /// The acks waited for this member of the ISR, which fetched more slowly than the application wrote.
+    SlowFollower(BrokerId),
     /// The application's outbox sent the event again.
     Relayed,
     NotRelayed,
@@ -191,6 +199,8 @@ pub enum Question {
     Rebalance,
     /// How many members or workers could work.
     Parallelism,
+    /// What kept the application from writing at its rate.
+    Backpressure,
 }
 
 impl Question {
@@ -216,12 +226,21 @@ impl Question {
             Self::Coordinator => "coordinator",
             Self::Rebalance => "rebalance",
             Self::Parallelism => "parallelism",
+            Self::Backpressure => "backpressure",
         }
     }
 
     /// Whether an answer is about one record, which can't stand for writes in general.
     pub(crate) fn needs_record(self) -> bool {
-        !matches!(self, Self::Ack | Self::Minimum | Self::Election | Self::Copies | Self::Mirror)
+        !matches!(
+            self,
+            Self::Ack
+                | Self::Minimum
+                | Self::Election
+                | Self::Copies
+                | Self::Mirror
+                | Self::Backpressure
+        )
     }
 }
 
@@ -285,6 +304,10 @@ impl DecisionKind {
             | Self::DelayedEndIgnored
             | Self::ReadAborted
             | Self::SkippedAborted => Question::Transaction,
+            Self::BufferFilled
+            | Self::HadNoMetadata
+            | Self::SlowLeader(_)
+            | Self::SlowFollower(_) => Question::Backpressure,
             Self::Group(decision) => decision.question(),
             Self::NotMirrored | Self::NoSyncedOffset | Self::SyncedOffset => Question::Mirror,
             Self::ElectedWithoutMetadata(_)
@@ -334,6 +357,8 @@ impl DecisionKind {
             | Self::TruncatedToLeader(broker)
             | Self::TruncatedAfterFencing(broker)
             | Self::CopiedLog { broker, .. }
+            | Self::SlowLeader(broker)
+            | Self::SlowFollower(broker)
             | Self::SessionExpired { broker, .. } => BrokerSet::of(broker),
             Self::WaitedFor(brokers)
             | Self::NotEligible { running: brokers }

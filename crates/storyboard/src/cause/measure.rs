@@ -7,8 +7,8 @@ use highwater_protocol::produce::Acks;
 use highwater_scenario::Timeline;
 
 use super::{
-    Decision, DecisionKind, Question, Scope, copy, election, group, loss, outage, retry,
-    transaction, truncation,
+    Decision, DecisionKind, Question, Scope, backpressure, copy, election, group, loss, outage,
+    retry, transaction, truncation,
 };
 use crate::result::LEAD_MS;
 use crate::write::{Write, is_append};
@@ -23,6 +23,8 @@ enum Subject {
     FailedWrite,
     Outage,
     AckTime,
+    Slowdown,
+    Block,
     Storage,
     Copy,
     Quorum,
@@ -43,6 +45,8 @@ fn subject(measure: Measure) -> Option<Subject> {
             Subject::Outage
         }
         AckTime => Subject::AckTime,
+        WriteRateDrop | Expired => Subject::Slowdown,
+        Blocked | NeverSent | SendTimeouts => Subject::Block,
         Storage => Subject::Storage,
         WithFewerCopies | EndsWithFewerCopies => Subject::Copy,
         QuorumLost => Subject::Quorum,
@@ -54,16 +58,14 @@ fn subject(measure: Measure) -> Option<Subject> {
         MetadataLost => return None,
         // The result's own sentence names the gate or the stopped mirror.
         HeldAtGate | MirrorStopped => return None,
-        // Rates decide these, and no single event. A run's remarks name the bottleneck.
-        MirrorFallsBehind | WriteRateDrop | Expired | NeverSent => {
-            return None;
-        }
+        // Rates decide this, and no single event. A run's remarks name the bottleneck.
+        MirrorFallsBehind => return None,
         // A mirror's target has a cause only after a failover.
         MissingInTarget | DuplicatedInTarget | TargetStorage => return None,
         // These are reported, and not judged.
         Acknowledged | Waiting | AckP50 | AckP99 | DiskUsed | PeakDiskUsed | Replicated
         | BetweenRacks | MissingTime | MirrorLag | Backlog | Skipped | Lag | AchievedRate
-        | OfferedRate => return None,
+        | OfferedRate | Keys | LagRecords | LagTime => return None,
     })
 }
 
@@ -80,8 +82,12 @@ pub(super) fn of_run(run: &Timeline, measure: Measure, scope: Scope) -> Option<D
         Subject::Outage => outage::of_run(run, measure, partition).or_else(|| {
             (measure == Measure::WithoutReads).then(|| group::waits::of_obstacle(run, partition))?
         }),
-        // The writes wait for the leader under any `acks`. A remark names what limits it.
-        Subject::AckTime if has_saturated_leader(run) => None,
+        // The writes wait for the leader under any `acks`.
+        Subject::AckTime if has_saturated_leader(run) => backpressure::of_slowdown(run),
+        Subject::Slowdown => backpressure::of_slowdown(run),
+        Subject::Block => {
+            backpressure::of_block(run, partition).or_else(|| backpressure::of_slowdown(run))
+        }
         Subject::AckTime => Decision::of_ack(&first_write(run, scope)?),
         Subject::Storage => {
             let replicas = run.last().registration(partition)?.replicas.len();
@@ -121,6 +127,9 @@ pub(super) fn of_change(
                 _ => None,
             })
             .or_else(|| outage::of_changed_quorum(better, worse, measure, partition)),
+        // Each run has a cause of its own, because the better one has made no decision instead.
+        Subject::Slowdown | Subject::Block => None,
+        Subject::AckTime if has_saturated_leader(worse) => None,
         Subject::AckTime => {
             // Without harm, the compared times are those of a healthy write.
             let from = if difference.harm.is_some() {

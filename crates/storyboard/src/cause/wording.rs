@@ -98,6 +98,10 @@ impl DecisionKind {
             Self::CopiedLog { size, rate, .. } => {
                 words::copied_log(lang, brokers, capacity::size(size), capacity::speed(rate))
             }
+            Self::BufferFilled => words::buffer_filled(lang),
+            Self::HadNoMetadata => words::had_no_metadata(lang),
+            Self::SlowLeader(_) => words::slow_leader(lang, brokers),
+            Self::SlowFollower(_) => words::slow_follower(lang, brokers),
             Self::Relayed => words::relayed(lang, writes),
             Self::NotRelayed => words::not_relayed(lang, writes),
             Self::TransactionOpen => words::transaction_open(lang),
@@ -128,6 +132,8 @@ impl Decision {
                 | DecisionKind::ElectedAfterRemoval(_),
             ) => words::then_missing(lang, decision),
             Some(DecisionKind::TransactionTimedOut) => words::then_timed_out(lang, decision),
+            Some(DecisionKind::BufferFilled) => words::then_buffer_filled(lang, decision),
+            Some(DecisionKind::HadNoMetadata) => words::then_no_metadata(lang, decision),
             Some(DecisionKind::NoSyncedOffset) => words::then_no_offset(lang, decision),
             _ if let Some(Some(group)) = &self.group => words::in_group(lang, group, decision),
             _ => decision,

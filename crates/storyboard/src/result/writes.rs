@@ -101,6 +101,11 @@ impl Side {
             }
             WritesResult::NeverWork => words::never_work(lang),
         };
+        let text = if run.outcome.without_writes >= OUTAGE_MS {
+            run.with_partitioning(text, lang)
+        } else {
+            text
+        };
         let harms = self
             .further_harms()
             .map(|harm| run.describe(harm, lang))

@@ -1,7 +1,5 @@
 //! How a member's workers process records, and apply the results.
 
-use highwater_protocol::lag::Millis;
-
 use super::{GroupConsumer, PolledRecord};
 use crate::application::Safeguard;
 use crate::event::Fact;
@@ -35,6 +33,7 @@ impl GroupConsumer {
         let running = self.work.iter().filter(|task| task.done_at.is_some()).count();
         let free = usize::from(self.config.workers).saturating_sub(running);
         let keeps_order = self.application.has(Safeguard::KeyOrder);
+        let (each, workers, poll_time) = (self.time_per_record(), self.workers(), self.poll_time());
         let mut keys = SmallSet::default();
         let ready = self.work.iter_mut().filter(|task| {
             let is_next = !keeps_order
@@ -44,22 +43,33 @@ impl GroupConsumer {
         for task in ready.take(free) {
             let began = turn.ledger.outside.0.groups[self.group].began.get(&task.partition);
             let first = self.config.first.filter(|_| began == Some(&task.offset));
-            // A record that stands for skipped time takes as long as the records of that time, between which the consumer polls.
-            let more = (turn.ledger.records_in(task.record) - 1) / u32::from(self.config.workers);
-            let longer = (self.config.each + self.slow) * u64::from(more);
-            self.polled += longer;
+            let time = task.time(each, workers);
+            // The consumer polls again within a record that stands for more records than one poll has.
+            self.polled += time.saturating_sub(poll_time);
+            let before = task.part.0.and_then(|part| part.before).unwrap_or_default();
             let subscriber = Subscriber::Group(self.group);
-            task.wait =
-                Some(turn.ledger.wait_so_far(subscriber, task.partition, task.record, turn.now));
-            task.done_at = Some(turn.now + first.unwrap_or(self.config.each) + self.slow + longer);
+            task.wait = Some(turn.ledger.wait_so_far(
+                subscriber,
+                task.partition,
+                task.record,
+                before,
+                turn.now,
+            ));
+            let time = first.map_or(time, |first| (time + first).saturating_sub(self.config.each));
+            task.done_at = Some(turn.now + time);
         }
     }
 
     fn finish(&self, task: &PolledRecord, turn: &mut Turn<'_>) {
+        if let Some(bytes) = task.part.0.and_then(|part| part.inner_bytes) {
+            return self.finish_part(task, bytes, turn);
+        }
         let (member, partition, offset) = (self.id.consumer, task.partition, task.offset);
         let key = turn.ledger.key_of(task.record).cloned();
         let event = turn.ledger.outside.0.event_of(task.record);
-        let deleted = turn.ledger.sizes.0.deleted(task.record);
+        let before = task.part.0.and_then(|part| part.before);
+        let deleted =
+            before.map_or(turn.ledger.sizes.0.deleted(task.record), |before| before.missed);
         let results = &mut turn.ledger.outside.0.groups[self.group];
         results.note_finished(partition, turn.now);
         if deleted > 0 {
@@ -83,13 +93,6 @@ impl GroupConsumer {
             self.end_wait(task, turn);
         }
         turn.fact(fact);
-    }
-
-    /// How many of the records that a running task stands for are left.
-    pub(crate) fn records_left(&self, task: &PolledRecord, now: Millis) -> Option<u64> {
-        let time_left = task.done_at?.saturating_sub(now);
-        let rounds = time_left.div_ceil((self.config.each + self.slow).max(1));
-        Some(rounds * u64::from(self.config.workers))
     }
 
     /// Notes that a record no longer waits for the group.

@@ -1,36 +1,74 @@
 //! How long the producer and its transactions stay steady.
 
+use highwater_protocol::PartitionId;
 use highwater_protocol::lag::Millis;
 
 use super::SkippedWrites;
 use super::component::{Activity, Steady, SteadyTime};
 use crate::client::Producer;
 use crate::cluster::Cluster;
+use crate::send_buffer::SendBuffer;
 use crate::transactions::TransactionCoordinator;
 
 impl Steady for Producer {
     const ACTIVITY: Activity = Activity::Writes;
 
-    fn steady_for(cluster: &Cluster, _: &[SkippedWrites]) -> SteadyTime {
+    fn steady_for(cluster: &Cluster, writes: &[SkippedWrites]) -> SteadyTime {
         let (producer, traffic) = (&cluster.producer, cluster.traffic());
-        let sends_only_loads = traffic.running().count() == traffic.loads().count()
+        // A batch that stands for no skipped writes has to get its result first.
+        let sends_only_loads = !traffic.has_single_records()
             && producer.pending.keys().map(|id| cluster.ledger.batch(*id)).all(|batch| {
-                batch.is_traffic()
-                    && cluster.hosts.storage.0.record_sizes.contains_key(&batch.partition)
+                batch.is_traffic() && writes.iter().any(|load| load.partition == batch.partition)
             });
         // The producer finds a new partition at its next metadata refresh, which a skip would postpone.
         let is_known =
             |id| cluster.acting_leader(id).is_none() || producer.metadata.leader(id).is_some();
-        SteadyTime::unlimited_if(
-            sends_only_loads
-                && traffic.has_steady_buffers()
-                && cluster.outbox_is_quiet()
-                && (!cluster.has_traffic() || cluster.partitions().all(is_known)),
-        )
+        let is_steady = sends_only_loads
+            && cluster.outbox_is_quiet()
+            && (!cluster.has_traffic() || cluster.partitions().all(is_known))
+            && !cluster.will_discard_metadata();
+        if !is_steady {
+            return SteadyTime::NONE;
+        }
+        let buffers = traffic.buffers.0.iter().filter(|(_, buffer)| !buffer.is_steady());
+        let times =
+            buffers.map(|(partition, buffer)| cluster.time_of_steady_change(*partition, buffer));
+        let cycles = traffic.running_sources().filter_map(|source| {
+            let (cycle, since) = (source.cycle()?, source.blocking.waits_since?);
+            // The first cycle also has the writes that were in flight, and is longer.
+            let repeats = since + 2 * cycle <= cluster.now();
+            Some(if repeats { SteadyTime::in_cycles_of(cycle) } else { SteadyTime::NONE })
+        });
+        times.map(|time| SteadyTime::until_task(time.unwrap_or(0))).chain(cycles).collect()
     }
 
     fn advance(cluster: &mut Cluster, time: Millis) {
-        cluster.producer.traffic.0.skip_buffers(time);
+        let max_block = cluster.deployment().producer_buffer.0.max_block();
+        let traffic = &mut cluster.producer.traffic.0;
+        if traffic.offered_and_missing_rate().1 > 0 {
+            traffic.shortfall.0.time += time;
+        }
+        let shortfall = &mut traffic.shortfall.0;
+        traffic.buffers.0.values_mut().for_each(|buffer| buffer.skip(time, cluster.now, shortfall));
+        let running = traffic.sources.values_mut().filter(|source| source.is_running);
+        running.for_each(|source| source.skip(time, max_block, shortfall));
+    }
+}
+
+impl Cluster {
+    /// For how long a buffer that fills or drains does so at its present rates.
+    fn time_of_steady_change(&self, partition: PartitionId, buffer: &SendBuffer) -> Option<Millis> {
+        let traffic =
+            Some(self.traffic()).filter(|_| self.deployment().capacity.0.is_long_run.0)?;
+        let source = traffic
+            .running_sources()
+            .find(|source| source.partitions().any(|id| id == partition))?;
+        let free =
+            self.memory_of(source).unwrap_or(u64::MAX).saturating_sub(traffic.buffered_bytes());
+        let timeout = self.delivery_timeout_for(source.client).unwrap_or(Millis::MAX);
+        // The partitions fill the memory together.
+        let room = free / traffic.buffers.0.len() as u64;
+        Some(buffer.time_of_steady_change(room, timeout, self.now))
     }
 }
 

@@ -34,12 +34,14 @@ pub enum Activity {
 pub(crate) struct SteadyTime {
     until_change: Millis,
     until_task: Millis,
+    /// A skip has to be a multiple of this time.
+    cycle: Millis,
 }
 
 impl SteadyTime {
     pub(crate) const UNLIMITED: SteadyTime =
-        SteadyTime { until_change: Millis::MAX, until_task: Millis::MAX };
-    pub(crate) const NONE: SteadyTime = SteadyTime { until_change: 0, until_task: 0 };
+        SteadyTime { until_change: Millis::MAX, until_task: Millis::MAX, cycle: 1 };
+    pub(crate) const NONE: SteadyTime = SteadyTime { until_change: 0, until_task: 0, cycle: 1 };
 
     pub(crate) fn unlimited_if(is_steady: bool) -> SteadyTime {
         if is_steady { SteadyTime::UNLIMITED } else { SteadyTime::NONE }
@@ -55,10 +57,16 @@ impl SteadyTime {
         SteadyTime { until_task: time, ..SteadyTime::UNLIMITED }
     }
 
+    /// Something repeats itself with this period, and a skip has to keep its place in it.
+    pub(crate) fn in_cycles_of(cycle: Millis) -> SteadyTime {
+        SteadyTime { cycle, ..SteadyTime::UNLIMITED }
+    }
+
     pub(crate) fn min(self, other: SteadyTime) -> SteadyTime {
         SteadyTime {
             until_change: self.until_change.min(other.until_change),
             until_task: self.until_task.min(other.until_task),
+            cycle: self.cycle.max(other.cycle),
         }
     }
 
@@ -77,7 +85,8 @@ impl SteadyTime {
         })?;
         let (change, task) = (least.until_change - MARGIN, least.until_task - MARGIN);
         let aligned = change.checked_sub((skipped + change) % PERIOD)?;
-        Some(aligned.min(task - task % 1_000)).filter(|time| *time >= SKIP_MIN)
+        let time = aligned.min(task - task % 1_000);
+        Some(time - time % least.cycle).filter(|time| *time >= SKIP_MIN)
     }
 }
 

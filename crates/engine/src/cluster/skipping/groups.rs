@@ -1,4 +1,5 @@
-//! How long consumer groups stay steady: each keeps up with the traffic, or has no running consumer.
+//! How long consumer groups stay steady: each keeps up with the traffic, has no running consumer, or reads at
+//! a constant rate (see `reads.rs`).
 
 use std::ops::Range;
 
@@ -23,7 +24,8 @@ impl Steady for GroupNode {
     const ACTIVITY: Activity = Activity::Groups;
 
     fn steady_for(cluster: &Cluster, _: &[SkippedWrites]) -> SteadyTime {
-        let is_busy = !cluster.has_traffic() && !cluster.group_is_quiet();
+        let is_behind = cluster.members().iter().any(|member| cluster.is_behind(member));
+        let is_busy = !cluster.has_traffic() && !is_behind && !cluster.group_is_quiet();
         if is_busy || !cluster.groups().all(|group| cluster.is_group_steady(group)) {
             return SteadyTime::NONE;
         }
@@ -101,7 +103,9 @@ impl Cluster {
         let is_read = |id| {
             self.acting_leader(id).is_none_or(|leader| {
                 group.reader_of(id).is_some_and(|(member, position)| {
-                    member.is_up && leader.log.high_watermark() <= position.next()
+                    member.is_up
+                        && (leader.log.high_watermark() <= position.next()
+                            || self.is_behind(member))
                 })
             })
         };
@@ -109,7 +113,9 @@ impl Cluster {
         let is_assigned = |id| self.acting_leader(id).is_none() || group.reader_of(id).is_some();
         let coordinator = self.elected_leader(group.config().offsets);
         let heartbeats = |id: MemberId| {
-            group.members().any(|member| member.id == id && member.is_up)
+            group
+                .members()
+                .any(|member| member.id == id && member.is_up && member.generation.is_some())
                 && coordinator
                     .is_none_or(|broker| self.network.reaches(Node::Member(id.consumer), broker))
         };
@@ -118,8 +124,8 @@ impl Cluster {
             && (members.is_empty() || group.partitions().all(is_assigned))
             && group
                 .members()
-                .all(|member| !member.is_up || self.member_keeps_up(member, group.config()))
-            && (!self.has_traffic()
+                .all(|member| !member.is_up || self.member_is_steady(member, group.config()))
+            && (!self.has_traffic() && !group.members().any(|member| self.is_behind(member))
                 || !group.is_rebalancing()
                     && self.has_fetching_isr(group.config().offsets)
                     && group.partitions().all(is_read))
@@ -133,25 +139,18 @@ impl Cluster {
         })
     }
 
-    /// Whether it only processes the traffic, as fast as that arrives. Other work ends, and a commit times out, even
-    /// without a coordinator.
-    fn member_keeps_up(&self, member: &GroupConsumer, config: &GroupConfig) -> bool {
+    /// Whether it only processes the traffic, as fast as that arrives or at a constant rate. Other work ends, and a commit
+    /// times out, even without a coordinator.
+    fn member_is_steady(&self, member: &GroupConsumer, config: &GroupConfig) -> bool {
         let is_written = |id| self.hosts.storage.0.appends.keys().any(|(_, it)| *it == id);
-        let loads = || {
-            let written = self.traffic().loads().filter(|it| is_written(it.partition));
-            written.filter_map(|it| Some((it, member.reading.get(&it.partition)?.position)))
-        };
-        let work_per_second: Millis =
-            loads().map(|(it, _)| (config.each + member.slow) * 1_000 / it.interval).sum();
-        let will_fail = config
-            .poison
-            .0
-            .at
-            .is_some_and(|at| loads().any(|(_, position)| position <= Some(at.next())));
-        member.work.len() <= 1
-            && member.work.iter().all(|it| is_written(it.partition))
-            && work_per_second <= 1_000 * Millis::from(config.workers)
-            && !will_fail
-            && !member.retries_commit(self.now)
+        let is_behind = self.is_behind(member);
+        let mut positions = member.reading.iter().filter(|(id, _)| is_behind || is_written(**id));
+        let will_fail =
+            config.poison.0.at.is_some_and(|at| {
+                positions.any(|(_, reading)| reading.position <= Some(at.next()))
+            });
+        let keeps_up =
+            member.work.len() <= 1 && member.work.iter().all(|it| is_written(it.partition));
+        (keeps_up || is_behind) && !will_fail && !member.retries_commit(self.now)
     }
 }

@@ -14,6 +14,7 @@ use crate::command::Node;
 use crate::ledger::{Batch, BatchId, ProduceOutcome};
 use crate::network::Message;
 use crate::traffic::Load;
+use crate::wait_log::Subscriber;
 
 /// How long after a change a producer's backlog may still delay its writes.
 const BACKLOG_MAX: Millis = 120_000;
@@ -54,7 +55,8 @@ type Choice<'a> = &'a dyn Fn(PartitionId, Range<Offset>) -> Option<Offset>;
 impl Cluster {
     /// The writes of all loads; `None` if one of them is not steady.
     pub(crate) fn skipped_writes(&self, choose: Choice<'_>) -> Option<Vec<SkippedWrites>> {
-        self.traffic().loads().map(|load| self.skipped_writes_of(load, choose)).collect()
+        let loads = self.traffic().loads().filter(|load| load.rate > 0);
+        loads.map(|load| self.skipped_writes_of(load, choose)).collect()
     }
 
     /// The same, each with the newest record that can stand for it.
@@ -101,7 +103,11 @@ impl Cluster {
         } else {
             is_acked && self.has_steady_latency(partition) && self.serves_producer(partition, acks)
         };
+        // New writes would get the timestamps of a record from before a gap in the traffic.
+        let since = (log.end().0 - offset.0) as Millis * load.interval;
+        let written = self.ledger.sizes.0.time_of(record, u64::MAX)?;
         let is_steady = has_usual_result
+            && self.run_time().since(written) <= since + BACKLOG_MAX
             && self.is_plain_traffic(record)
             && pending.filter(|batch| batch.partition == partition).count() <= 2
             && completed.count == 1;
@@ -167,9 +173,11 @@ impl Cluster {
                 })
                 .count();
             start = start.max(Offset(log.end().0.saturating_sub(later as u32 + 1)));
-            for offsets in self
-                .subscribers(partition)
-                .map(|group| group.typical_offsets(partition, log, writer))
+            let of_groups = self.subscribers(partition).map(|group| {
+                self.unfetched_offsets(Subscriber::Group(group.index), partition)
+                    .unwrap_or_else(|| group.typical_offsets(partition, log, writer))
+            });
+            for offsets in of_groups.chain(self.unfetched_offsets(Subscriber::Consumer, partition))
             {
                 (start, end) = (start.max(offsets.start), end.min(offsets.end));
             }

@@ -1,6 +1,6 @@
 //! What the producer's lane says in words.
 
-use highwater_engine::capacity::Amount;
+use highwater_engine::traffic::BlockCause;
 use highwater_phrase::picture::{self, Term};
 use highwater_phrase::status::retrying;
 use highwater_phrase::{Label, Lang, capacity, caption, marks, result};
@@ -83,11 +83,11 @@ pub(super) fn summary(diagram: &Diagram<'_>, writes: &Writes) -> Option<Status> 
             .is_detailed
             .then(|| Status::new(Label::NothingSent.text(lang).to_owned(), Style::None));
     };
+    if let Some(status) = of_buffer(diagram, writes) {
+        return Some(status);
+    }
     if writes.is_slowed && writes.held_bytes > 0 && !diagram.marks(write) {
-        return Some(Status::new(
-            capacity::waiting(lang, Amount::Bytes(writes.held_bytes)),
-            Style::Stalled,
-        ));
+        return Some(Status::new(capacity::waiting(lang, writes.held_amount()), Style::Stalled));
     }
     let tone = tone(write.state, diagram.outage_tone());
     let mut words = state_words(write.state, lang);
@@ -95,7 +95,7 @@ pub(super) fn summary(diagram: &Diagram<'_>, writes: &Writes) -> Option<Status> 
         WriteState::Waiting | WriteState::Buffered if writes.held > 1 && !diagram.marks(write) => {
             let text = match writes.held_bytes {
                 0 => picture::waiting_count(lang, writes.held),
-                bytes => capacity::waiting(lang, Amount::Bytes(bytes)),
+                _ => capacity::waiting(lang, writes.held_amount()),
             };
             return Some(Status::new(text, tone));
         }
@@ -109,6 +109,26 @@ pub(super) fn summary(diagram: &Diagram<'_>, writes: &Writes) -> Option<Status> 
     }
     let named = words.iter().map(|word| format!("{} {word}", write.name));
     Some(Status { wordings: named.chain(words.last().cloned()).collect(), tone })
+}
+
+/// Why `send()` blocks, or how full the buffer is.
+fn of_buffer(diagram: &Diagram<'_>, writes: &Writes) -> Option<Status> {
+    let lang = diagram.locale.lang;
+    let reason = match writes.buffer?.blocked_by {
+        Some(BlockCause::NoMetadata) => capacity::lane_no_metadata(lang),
+        Some(BlockCause::Outage | BlockCause::SlowReplica) => capacity::lane_buffer_full(lang),
+        None => {
+            let percent = capacity::lane_buffer(lang, writes.buffer_percent()?);
+            let waiting = capacity::waiting(lang, writes.held_amount());
+            let wordings = vec![format!("{waiting} · {percent}"), percent];
+            return Some(Status { wordings, tone: Style::Stalled });
+        }
+    };
+    let blocks = capacity::lane_blocks(lang);
+    Some(Status {
+        wordings: vec![format!("{reason}: {blocks}"), blocks],
+        tone: diagram.outage_tone(),
+    })
 }
 
 /// The number of the waiting records that have no place in the lane.

@@ -9,6 +9,7 @@ use highwater_engine::group_status::GroupStatus;
 use highwater_engine::verdict::Verdict;
 use highwater_engine::{Event, Fact};
 use highwater_protocol::group::MemberGone;
+use highwater_protocol::keyless::least_where;
 use highwater_protocol::{Offset, RecordId};
 use highwater_scenario::Timeline;
 use highwater_scenario::outcome::skipped_records;
@@ -21,6 +22,9 @@ use crate::write::record_name;
 
 pub(in crate::cause) fn of_run(run: &Timeline, measure: Measure) -> Option<Decision> {
     let all = affected(run, measure);
+    if all.is_empty() && measure == Measure::Reprocessed {
+        return repeated_part(run);
+    }
     let decision = |index: usize| {
         let (group, record) = *all.get(index)?;
         explain(&Reading::of_record(run, group, record)?, measure)
@@ -298,6 +302,33 @@ fn repeated(reading: &Reading<'_>) -> Option<Decision> {
         GroupDecision::NotCommitted
     };
     reading.decided((first_member, again), kind)
+}
+
+/// Why a group processes a part of a record again: the last crash or late poll before it first has to.
+fn repeated_part(run: &Timeline) -> Option<Decision> {
+    let group = run.last().groups().find(|group| group.repeated_bytes() > 0)?;
+    let first = least_where(run.len() as u64, &|position| {
+        let state = run.state_at(position as usize);
+        state.group_named(group.name()).is_some_and(|group| group.repeated_bytes() > 0)
+    });
+    let mut events = (1..=first as usize)
+        .rev()
+        .flat_map(|position| run.events_at(position).iter().map(move |event| (position, event)));
+    events.find_map(|(position, event)| {
+        let (member, kind): (u8, fn(u8) -> GroupDecision) = match event.fact {
+            Fact::MemberStopped { member, how: Stop::Crash | Stop::PowerCut } => {
+                (member, GroupDecision::CrashedBeforeCommit)
+            }
+            Fact::MemberGone { member, why: MemberGone::PolledTooLate } => {
+                (member, GroupDecision::PolledTooLate)
+            }
+            _ => return None,
+        };
+        let before = run.state_at(position - 1);
+        let mut begun = before.group_named(group.name())?.records_in_progress();
+        let (_, record) = begun.find(|(consumer, _)| *consumer == member)?;
+        Reading::of_record(run, group, record)?.decided((member, event), kind)
+    })
 }
 
 fn is_late_poll(fact: &Fact) -> bool {

@@ -1,10 +1,13 @@
 //! Why a record waited for a group: for a member, a rebalance, the coordinator, or the records ahead of it.
 
 use highwater_answers::assessment::Measure;
+use highwater_engine::client::member::GroupConsumer;
 use highwater_engine::group::CommitTime;
 use highwater_engine::group_obstacle::GroupObstacle;
 use highwater_engine::group_status::GroupStatus;
+use highwater_engine::reads::ReadLimit;
 use highwater_engine::{Cluster, Fact, Node, PartitionId};
+use highwater_protocol::bandwidth::LimitedBy;
 use highwater_protocol::group::MemberGone;
 use highwater_protocol::lag::Millis;
 use highwater_scenario::Timeline;
@@ -127,7 +130,10 @@ fn slowest(run: &Timeline, measure: Measure) -> Option<(Reading<'_>, Period)> {
     });
     let (wait, group, record) = waits.max_by_key(|(wait, ..)| *wait)?;
     let reading = Reading::of_record(run, group, record)?;
-    let sent = reading.write.period().start;
+    // A record that stands for skipped time was sent before most of its writes, and the last of them wait longest.
+    let is_in_progress = group.records_in_progress().any(|(_, begun)| begun == record);
+    let sent =
+        if is_in_progress { end.now().saturating_sub(wait) } else { reading.write.period().start };
     Some((reading, if is_about_stop { end.now()..end.now() } else { sent..sent + wait }))
 }
 
@@ -169,8 +175,16 @@ fn in_middle(reading: &Reading<'_>, wait: &Period) -> Option<Decision> {
     let is_readable = state
         .acting_leader(partition)
         .is_some_and(|leader| reading.offset < leader.log.high_watermark());
-    if let Some(busy) = reader
-        .filter(|member| !member.work.is_empty() && obstacle != Some(GroupObstacle::NoCoordinator))
+    let limit = group.read_limit(partition);
+    if let Some(ReadLimit::Broker(LimitedBy::Resource(broker, _))) = limit {
+        return decided(GroupDecision::BrokerTooSlow(broker));
+    }
+    if let (Some(ReadLimit::PollInterval), Some(member)) = (limit, reader) {
+        return decided(GroupDecision::PollsTooSlowly(member.id.consumer));
+    }
+    let is_busy = |member: &&GroupConsumer| !member.work.is_empty() || limit.is_some();
+    if let Some(busy) =
+        reader.filter(is_busy).filter(|_| obstacle != Some(GroupObstacle::NoCoordinator))
     {
         let (member, config) = (busy.id.consumer, group.config());
         let has_key = state.ledger().key_of(reading.write.record()).is_some();

@@ -1,0 +1,349 @@
+//! Sets the rates at which consumers read records with sizes, and moves them through the logs. See [`crate::reads`].
+
+use highwater_protocol::backpressure::consumer_id;
+use highwater_protocol::bandwidth::{Flow, LimitedBy, Share, bytes_in};
+use highwater_protocol::keyless::{least_where, scaled};
+use highwater_protocol::lag::Millis;
+use highwater_protocol::log::{Entry, ReplicaLog};
+use highwater_protocol::{BrokerId, Offset, PartitionId};
+
+use super::Cluster;
+use crate::client::member::GroupConsumer;
+use crate::command::Node;
+use crate::consumer::{LogEdge, Seeking};
+use crate::group::CommitTime;
+use crate::reads::{Read, ReadBefore, ReadLimit};
+use crate::wait_log::Subscriber;
+
+/// A consumer's fetches of one partition, and the rate that its processing allows.
+#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
+pub(crate) struct ReadDemand {
+    pub(crate) subscriber: Subscriber,
+    pub(crate) partition: PartitionId,
+    pub(crate) flow: Flow,
+    /// The rate at which the partition is written.
+    write_rate: u64,
+    limit: Option<ReadLimit>,
+    /// The bytes that a consumer without a limit can have left to read.
+    usual_backlog: u64,
+    /// The bytes of one poll; 0 if processing takes no time.
+    poll: u64,
+}
+
+/// A partition that a consumer is fetching.
+#[derive(Clone, Copy)]
+struct Fetch {
+    subscriber: Subscriber,
+    partition: PartitionId,
+    broker: BrokerId,
+    position: Offset,
+    reset: LogEdge,
+}
+
+impl Cluster {
+    /// The entries that a subscriber may read from an offset on.
+    pub(super) fn readable(
+        &self,
+        subscriber: Subscriber,
+        partition: PartitionId,
+        from: Offset,
+    ) -> &[Entry] {
+        let end = |log: &ReplicaLog| match subscriber {
+            Subscriber::Group(index) => self.group_at(index).readable_end(log),
+            Subscriber::Consumer => log.high_watermark(),
+        };
+        self.acting_leader(partition).map_or(&[], |leader| leader.log.range(from, end(&leader.log)))
+    }
+
+    /// The bytes that a subscriber has yet to read.
+    pub(super) fn unread_bytes(&self, key: (Subscriber, PartitionId), read: &Read) -> u64 {
+        let entries = self.readable(key.0, key.1, read.offset);
+        self.ledger.sizes.0.sum(entries).saturating_add_signed(-read.ahead.max(0))
+    }
+
+    /// Lets the consumers that are behind read for a time.
+    pub(super) fn move_reads(&mut self, time: Millis) {
+        let mut reads = std::mem::take(&mut self.hosts.storage.0.reads);
+        for (&(subscriber, partition), read) in
+            reads.iter_mut().filter(|(_, read)| read.limit.is_some())
+        {
+            let most = self.ledger.sizes.0.sum(self.readable(subscriber, partition, read.offset));
+            let moved = read.ahead.saturating_add_unsigned(bytes_in(read.rate, time));
+            read.ahead = moved.min(most.cast_signed().max(read.ahead));
+        }
+        self.hosts.storage.0.reads = reads;
+    }
+
+    /// Notes for how long the byte has waited that each consumer is reading. A lag can peak in the middle of a record.
+    pub(super) fn note_read_waits(&mut self) {
+        let mut reads = std::mem::take(&mut self.hosts.storage.0.reads);
+        for (&(subscriber, partition), read) in reads.iter_mut() {
+            let mut bytes =
+                if read.limit.is_some() { read.ahead.max(0).cast_unsigned() } else { 0 };
+            for entry in self.readable(subscriber, partition, read.offset) {
+                let size = self.ledger.size_of(entry.record);
+                if bytes > size {
+                    bytes -= size;
+                    continue;
+                }
+                if (1..size).contains(&bytes) {
+                    let before = ReadBefore {
+                        bytes,
+                        longest_wait: read.longest_wait,
+                        ..ReadBefore::default()
+                    };
+                    read.longest_wait = self.ledger.wait_so_far(
+                        subscriber,
+                        partition,
+                        entry.record,
+                        before,
+                        self.now,
+                    );
+                }
+                break;
+            }
+        }
+        self.hosts.storage.0.reads = reads;
+    }
+
+    /// What the consumers that can fall behind want to fetch. It also starts their reads at their positions.
+    pub(super) fn read_demands(&mut self) -> Vec<ReadDemand> {
+        let mut demands = Vec::new();
+        for index in 0..self.members().len() {
+            let fetches = self.fetches_of(&self.members()[index]);
+            fetches.iter().for_each(|fetch| self.follow_position(fetch));
+            let member = &self.members()[index];
+            if member.can_read(self.now) {
+                let first = demands.len();
+                let fetches =
+                    fetches.iter().filter(|fetch| !member.reading[&fetch.partition].is_paused);
+                demands.extend(fetches.map(|fetch| self.demand_of(fetch, Some(member))));
+                self.share_processing(member, &mut demands[first..]);
+            }
+        }
+        if let Some(fetch) = self.fetch_of_consumer() {
+            self.follow_position(&fetch);
+            demands.push(self.demand_of(&fetch, None));
+        }
+        demands
+    }
+
+    fn fetches_of(&self, member: &GroupConsumer) -> Vec<Fetch> {
+        let (subscriber, node) =
+            (Subscriber::Group(member.group), Node::Member(member.id.consumer));
+        let reset = self.group_at(member.group).config().reset;
+        let fetches = member.reading.iter().filter_map(|(&partition, reading)| {
+            let broker = self.acting_leader(partition)?.broker;
+            let is_limited =
+                member.time_per_record() > 0 || self.limits_reads(subscriber, partition, broker);
+            let fetches = reading.waits_for.is_none_or(|used| used == broker);
+            (is_limited && fetches && member.is_up && self.network.reaches(node, broker)).then_some(
+                Fetch { subscriber, partition, broker, position: reading.position?, reset },
+            )
+        });
+        fetches.collect()
+    }
+
+    fn fetch_of_consumer(&self) -> Option<Fetch> {
+        let consumer = self.consumer().filter(|consumer| consumer.seeking == Seeking::Done)?;
+        let (subscriber, partition) = (Subscriber::Consumer, consumer.partition);
+        let broker = consumer.waits_for.filter(|id| self.network.reaches(Node::Consumer, *id))?;
+        let (position, reset) = (consumer.position, consumer.reset);
+        self.limits_reads(subscriber, partition, broker).then_some(Fetch {
+            subscriber,
+            partition,
+            broker,
+            position,
+            reset,
+        })
+    }
+
+    /// Whether a broker has a speed, or a subscriber has had a limit in the partition before.
+    fn limits_reads(
+        &self,
+        subscriber: Subscriber,
+        partition: PartitionId,
+        broker: BrokerId,
+    ) -> bool {
+        self.hosts.append_limit(broker).is_some()
+            || self.hosts.storage.0.reads.contains_key(&(subscriber, partition))
+    }
+
+    /// Starts a read again where its consumer has moved to, or where retention has overtaken it inside a record.
+    fn follow_position(&mut self, fetch: &Fetch) {
+        let Fetch { subscriber, partition, position, .. } = *fetch;
+        let next = self.readable(subscriber, partition, position).first().map(|entry| entry.record);
+        let read =
+            self.hosts.storage.0.reads.get_or_insert_with((subscriber, partition), Read::default);
+        if read.offset != position {
+            if let (Subscriber::Group(index), Some(record)) = (subscriber, read.next) {
+                let processed = read.progress(record).saturating_sub(read.missed);
+                let parts = &mut self.ledger.outside.0.groups[index].processed_parts.0;
+                parts.extend((processed > 0).then_some((record, processed)));
+            }
+            (read.offset, read.ahead, read.missed) = (position, 0, 0);
+            (read.is_out_of_range, read.longest_wait) = (false, 0);
+        }
+        read.next = next;
+        if self.now == 0 && self.hosts.deployment.capacity.0.has_read_preloads.0 {
+            let preloads =
+                self.config.preloads.iter().filter(|preload| preload.partition == partition);
+            let sizes = preloads
+                .filter_map(|preload| self.hosts.deployment.capacity.0.preloads.get(&preload.name));
+            read.ahead =
+                if position == Offset::ZERO { sizes.sum::<u64>().cast_signed() } else { 0 };
+        }
+        let deleted = next.map_or(0, |record| self.ledger.sizes.0.deleted(record));
+        let gap = deleted.saturating_add_signed(-read.ahead.max(0));
+        if gap > 0 && fetch.reset == LogEdge::Earliest {
+            (read.ahead, read.missed) = (deleted.cast_signed(), read.missed + gap);
+        } else {
+            read.is_out_of_range = gap > 0;
+        }
+    }
+
+    fn demand_of(&self, fetch: &Fetch, member: Option<&GroupConsumer>) -> ReadDemand {
+        let Fetch { subscriber, partition, broker, .. } = *fetch;
+        let storage = &self.hosts.storage.0;
+        let read = &storage.reads[&(subscriber, partition)];
+        let write_rate =
+            if self.holds_records(partition) { 0 } else { storage.growth(broker, partition) };
+        let records =
+            member.filter(|member| member.time_per_record() > 0).map(GroupConsumer::poll_limit);
+        let poll = u64::from(records.unwrap_or(0)) * self.record_bytes_in(partition, read);
+        let usual_backlog = poll + storage.tolerance(partition);
+        let is_behind = self.unread_bytes((subscriber, partition), read) > usual_backlog;
+        let flow = Flow {
+            leader: broker,
+            follower: consumer_id(member.map_or(0, |member| member.id.consumer)),
+            write_rate,
+            is_behind,
+            // Recent records are in the page cache.
+            is_in_sync: !is_behind,
+            is_listed_on_leader: false,
+            is_listed_on_follower: false,
+            round_trip: 0,
+        };
+        ReadDemand { subscriber, partition, flow, write_rate, limit: None, usual_backlog, poll }
+    }
+
+    /// The size of Kafka's records at a read's position, or at the end of the log.
+    fn record_bytes_in(&self, partition: PartitionId, read: &Read) -> u64 {
+        let last = || Some(self.acting_leader(partition)?.log.entries().last()?.record);
+        self.ledger.sizes.0.record_bytes(read.next.or_else(last))
+    }
+
+    /// Divides a member's time equally among its partitions. One that keeps up with less leaves the rest to the others.
+    fn share_processing(&self, member: &GroupConsumer, demands: &mut [ReadDemand]) {
+        // Times are microseconds of work in each second.
+        let (each @ 1.., capacity) =
+            (member.time_per_record() * 1_000, member.workers() * 1_000_000)
+        else {
+            return;
+        };
+        let record_bytes = |demand: &ReadDemand| {
+            let read = &self.hosts.storage.0.reads[&(demand.subscriber, demand.partition)];
+            self.record_bytes_in(demand.partition, read)
+        };
+        let needs = Vec::from_iter(demands.iter().map(|demand| {
+            if demand.flow.is_behind {
+                u64::MAX
+            } else {
+                scaled(demand.write_rate, each, record_bytes(demand))
+            }
+        }));
+        let used = |level: u64| needs.iter().map(|need| level.min(*need)).sum::<u64>();
+        if needs.iter().copied().fold(0, u64::saturating_add) <= capacity {
+            return;
+        }
+        let level = least_where(capacity, &|level| used(level) >= capacity);
+        for (demand, _) in demands.iter_mut().zip(&needs).filter(|(_, need)| **need > level) {
+            let (limit, rate) = if member.full_poll_is_too_slow() {
+                (ReadLimit::PollInterval, 0)
+            } else {
+                (ReadLimit::Processing, scaled(level, record_bytes(demand), each).max(1))
+            };
+            demand.limit = Some(limit);
+            demand.flow = Flow { write_rate: rate, is_behind: false, ..demand.flow };
+        }
+    }
+
+    /// Gives each read its share of the broker's bandwidth. The reads without a demand stand still.
+    pub(super) fn set_read_rates(&mut self, demands: Vec<ReadDemand>, shares: &[Share]) {
+        for read in self.hosts.storage.0.reads.values_mut() {
+            (read.limit, read.rate) = (None, 0);
+        }
+        for (demand, share) in demands.iter().zip(shares) {
+            let has_speed = self.hosts.append_limit(demand.flow.leader).is_some();
+            let reads = &mut self.hosts.storage.0.reads;
+            let Some(read) = reads.get_mut(&(demand.subscriber, demand.partition)) else {
+                continue;
+            };
+            let by_broker =
+                Some(share.limited_by).filter(|limit| has_speed && *limit != LimitedBy::Writes);
+            read.limit = by_broker.map(ReadLimit::Broker).or(demand.limit);
+            read.write_rate = demand.write_rate;
+            read.rate = if by_broker.is_some() { share.rate } else { demand.flow.write_rate };
+            read.lead = match read.limit {
+                Some(_) if demand.poll > 0 => demand.poll,
+                Some(_) => demand.usual_backlog,
+                None if has_speed || demand.poll > 0 => 2 * demand.usual_backlog,
+                None => u64::MAX,
+            };
+        }
+        self.hosts.storage.0.read_demands = demands;
+    }
+
+    /// Responds to the waiting fetches whose next record has been read far enough.
+    pub(super) fn wake_readers(&mut self) {
+        for index in 0..self.hosts.storage.0.read_demands.len() {
+            let ReadDemand { subscriber, partition, flow, .. } =
+                self.hosts.storage.0.read_demands[index];
+            let read = self.hosts.storage.0.reads[&(subscriber, partition)];
+            let Some(size) = read.next.map(|record| self.ledger.size_of(record)) else { continue };
+            if size <= read.lead.saturating_add_signed(read.ahead) || read.is_out_of_range {
+                let (mut turn, mut nodes) = self.turn(Node::Broker(flow.leader));
+                if let Some(broker) = nodes.broker(flow.leader) {
+                    broker.wake_consumers(partition, &mut turn);
+                }
+            } else if read.limit == Some(ReadLimit::PollInterval)
+                && let Subscriber::Group(group) = subscriber
+                && let Some(member) =
+                    self.group_at(group).owner_of(partition).filter(|member| member.work.is_empty())
+            {
+                self.at_member(member.id.consumer, GroupConsumer::go_on);
+            }
+        }
+    }
+
+    /// A member that crashes in the middle of a record is assumed to be halfway between two commits.
+    pub(super) fn lose_read_progress(&mut self, id: u8) {
+        let member = self.members().iter().find(|member| member.id.consumer == id);
+        let Some(member) = member.filter(|member| member.work.is_empty()) else { return };
+        let (group, commit) = (member.group, self.group_at(member.group).config().commit);
+        let applies_duplicates = member.applies_duplicates();
+        let storage = &mut self.hosts.storage.0;
+        let own =
+            storage.read_demands.iter().filter(|demand| demand.flow.follower == consumer_id(id));
+        let own = Vec::from_iter(own.filter(|demand| demand.limit.is_some()));
+        for demand in &own {
+            let Some(read) = storage.reads.get_mut(&(demand.subscriber, demand.partition)) else {
+                continue;
+            };
+            let mut bytes = demand.poll / own.len() as u64;
+            if commit == CommitTime::Auto {
+                bytes =
+                    bytes.max(bytes_in(read.rate, highwater_protocol::group::AUTO_COMMIT_INTERVAL));
+            }
+            let bytes = (bytes / 2).min(read.ahead.max(0).cast_unsigned());
+            if commit == CommitTime::Before {
+                (read.ahead, read.missed) = (read.ahead + bytes.cast_signed(), read.missed + bytes);
+            } else {
+                read.ahead -= bytes.cast_signed();
+                if applies_duplicates {
+                    self.ledger.outside.0.groups[group].repeated_bytes.0 += bytes;
+                }
+            }
+        }
+    }
+}
