@@ -165,6 +165,10 @@ impl Comparison {
 
     fn measures(&self, is_worse_now: bool, weights: &[Weight]) -> Vec<Measure> {
         let is_meant = |difference: &&Difference| {
+            // The clause about the block says enough.
+            if difference.measure == Measure::SendTimeouts && self.differs_in(Measure::Blocked) {
+                return false;
+            }
             difference.is_worse_now == is_worse_now && weights.contains(&difference.weight)
         };
         self.differences.iter().filter(is_meant).map(|difference| difference.measure).collect()

@@ -19,8 +19,8 @@ final class Load {
     private static final int RECORD_OVERHEAD = 12;
     /** The settings of one producer that stands for many. */
     private static final Map<String, Object> LARGE_BATCHES = Map.of("batch.size", 500_000, "linger.ms", 20);
-    /** A shorter call of {@code send()} can be due to a busy machine, and its thread makes up for the time. */
-    private static final long BLOCKED_NANOS = 500_000_000;
+    /** A shorter delay can be due to a busy machine, and the thread makes up for it. */
+    private static final long DELAY_MAX_NANOS = 500_000_000;
 
     private final ExecutorService threads = Executors.newCachedThreadPool();
     private final Map<String, KafkaProducer<byte[], byte[]>> producers = new HashMap<>();
@@ -84,12 +84,11 @@ final class Load {
         long due = System.nanoTime();
         for (int index = 0; !Thread.currentThread().isInterrupted(); index++) {
             LockSupport.parkNanos(due - System.nanoTime());
-            long began = System.nanoTime();
             producer.send(records.apply(index), (metadata, error) -> (error == null ? acknowledged : failed).addAndGet(size));
-            long now = System.nanoTime();
             due += interval;
-            if (now - began > BLOCKED_NANOS) {
-                long missed = Math.max(0, now - due) / interval;
+            long delay = System.nanoTime() - due;
+            if (delay > DELAY_MAX_NANOS) {
+                long missed = delay / interval;
                 neverSent.addAndGet(missed * size);
                 due += missed * interval;
             }

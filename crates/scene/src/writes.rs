@@ -3,7 +3,7 @@
 use std::rc::Rc;
 
 use highwater_engine::capacity::Amount;
-use highwater_engine::traffic::BufferUse;
+use highwater_engine::traffic::{BlockCause, BufferUse};
 use highwater_protocol::produce::Acks;
 
 use crate::model::{BatchState, Scene};
@@ -108,6 +108,10 @@ impl Writes {
     /// How full `buffer.memory` is, if the producers use a percent of it.
     pub(crate) fn buffer_percent(&self) -> Option<u8> {
         let buffer = self.buffer?;
+        // Simulated writes expire several seconds at a time, where Kafka's buffer stays full.
+        if buffer.blocked_by.is_some_and(|cause| cause != BlockCause::NoMetadata) {
+            return Some(100);
+        }
         let percent = buffer.bytes.saturating_mul(100).div_ceil(buffer.memory?).min(100);
         (buffer.bytes >= buffer.memory? / 100).then_some(percent as u8)
     }

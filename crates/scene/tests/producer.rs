@@ -116,3 +116,25 @@ fn an_old_record_can_be_marked_although_the_scene_lists_only_a_few() {
     let scene = SceneSnapshot::of(&at_end(&play(3, script)), &[]);
     assert!(scene.writes.records.len() < 80 && scene.writes.held > 100, "{:?}", scene.writes);
 }
+
+#[test]
+fn the_lane_and_the_map_show_the_buffer_filling_and_the_block() {
+    for (partitions, wait, words) in [
+        (1, "17s", "% full"),
+        (1, "1min", "send() blocks"),
+        (3, "17s", "% full"),
+        (3, "1min", "send() blocks"),
+    ] {
+        let text = format!(
+            "scenario s;cluster kafka=4.4 brokers=3;topic t partitions={partitions} rf=2 min.insync.replicas=2;\
+             traffic 1MB/s to t keys=100 producers=1;wait 5s;stop 0 clean;wait {wait}"
+        );
+        let scenario = Rc::new(Scenario::parse(&text.replace(';', "\n")).unwrap());
+        let run = Timeline::run(scenario, Settings::NONE).unwrap();
+        let scene = SceneSnapshot::of(&at_end(&run), &[]);
+        let diagram = compact(&run, &scene, 366, Lang::En);
+        let drawing = if partitions > 1 { diagram.with_map() } else { diagram }.draw();
+        let texts = format!("{:?}", labels(&drawing));
+        assert!(texts.contains(words), "{partitions}, {wait}: {texts}");
+    }
+}

@@ -4,6 +4,7 @@ use highwater_phrase::{Label, marks};
 
 use super::canvas::{Canvas, class, crown, rect, when};
 use super::columns::Column;
+use super::producer;
 use super::target::TargetKind;
 use super::text::{LINE, Line};
 use super::{Diagram, headings};
@@ -136,10 +137,22 @@ pub(super) fn summary(diagram: &Diagram<'_>) -> (Vec<String>, Style) {
     let (lang, partitions) = (diagram.locale.lang, &diagram.scene.partitions);
     let writable = partitions.iter().filter(|partition| diagram.is_writable(partition)).count();
     let count = marks::writable(lang, writable, partitions.len());
-    if writable == partitions.len() {
+    // A map has no lane for the producer, which can be blocked for the writable partitions too.
+    let buffer = producer::buffer_wordings(diagram);
+    if writable == partitions.len() && buffer.is_empty() {
         return (vec![count], Style::Healthy);
     }
-    (vec![format!("{count} (! = {})", marks::unwritable(lang)), count], Style::Stalled)
+    let mut counts = vec![count];
+    if writable < partitions.len() {
+        counts.insert(0, format!("{} (! = {})", counts[0], marks::unwritable(lang)));
+    }
+    if buffer.is_empty() {
+        return (counts, Style::Stalled);
+    }
+    let wordings = buffer
+        .iter()
+        .flat_map(|buffer| counts.iter().map(move |count| format!("{count} · {buffer}")));
+    (wordings.collect(), Style::Stalled)
 }
 
 pub(super) fn describe(diagram: &Diagram<'_>) -> Vec<String> {

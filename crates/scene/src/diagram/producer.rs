@@ -59,6 +59,11 @@ impl<'a> Diagram<'a> {
     }
 }
 
+/// What the lane says about the buffer, longest first; nothing if no write waits in it.
+pub(super) fn buffer_wordings(diagram: &Diagram<'_>) -> Vec<String> {
+    status::of_buffer(diagram, &diagram.writes()).map_or_else(Vec::new, |status| status.wordings)
+}
+
 pub(super) fn describe(diagram: &Diagram<'_>) -> Option<String> {
     diagram.subject.producer.then(|| {
         let writes = diagram.writes();

@@ -316,7 +316,10 @@ fn writes_hold(evidence: &Evidence<'_>, tally: &Tally, result: WritesResult) -> 
         WritesResult::WaitsGrew(ms) => {
             failed == 0 && evidence.run.last().ledger().ack_latencies().any(|(_, time)| time == ms)
         }
-        WritesResult::Stopped(ms) => failed > 0 && pause_for(ms),
+        WritesResult::Stopped(ms) => {
+            let unsent = super::producers::value(evidence.run, Measure::NeverSent);
+            (failed > 0 || unsent > 0) && pause_for(ms)
+        }
         WritesResult::UntilFailover(ms) => {
             pause_for(ms)
                 && evidence.events.iter().any(|it| {

@@ -47,7 +47,9 @@ impl Side {
         } else if let Some(wait) = self.failover_wait.filter(|wait| wait.abs_diff(time) < OUTAGE_MS)
         {
             WritesResult::UntilFailover(wait)
-        } else if run.outcome.rejected + run.timed_out > 0 {
+        } else if run.outcome.rejected + run.timed_out > 0
+            || time >= OUTAGE_MS && run.number(Measure::NeverSent) > 0 && run.slow_ack().is_none()
+        {
             WritesResult::Stopped(time)
         } else if time < OUTAGE_MS {
             run.slow_ack().map_or(WritesResult::WentOn, WritesResult::Slowed)

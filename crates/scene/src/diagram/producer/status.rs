@@ -112,7 +112,7 @@ pub(super) fn summary(diagram: &Diagram<'_>, writes: &Writes) -> Option<Status> 
 }
 
 /// Why `send()` blocks, or how full the buffer is.
-fn of_buffer(diagram: &Diagram<'_>, writes: &Writes) -> Option<Status> {
+pub(super) fn of_buffer(diagram: &Diagram<'_>, writes: &Writes) -> Option<Status> {
     let lang = diagram.locale.lang;
     let reason = match writes.buffer?.blocked_by {
         Some(BlockCause::NoMetadata) => capacity::lane_no_metadata(lang),
