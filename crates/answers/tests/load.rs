@@ -51,6 +51,7 @@ const BELOW_MINIMUM: &str = "partitions=3 rf=2 min.insync.replicas=2";
 fn as_many_writes_fail_as_on_kafka_within_a_factor_of_two_or_a_batch() {
     for (topic, traffic, measured, batch) in [
         (OFFLINE, "100/s", 16, 16),
+        (OFFLINE, "1MB/s producers=1", 30_000, BATCH),
         (OFFLINE, "3/s record.size=100B producers=1", 147, 147),
         (OFFLINE, "100/s keys=100", 980, 16),
         (BELOW_MINIMUM, "100/s", 992, 16),
@@ -211,4 +212,50 @@ fn a_rolling_restart_of_nine_brokers_plays_to_its_end() {
         "brokers=9 network.speed=125MB/s;topic t partitions=24 rf=3 min.insync.replicas=2;group t consumers=3;traffic 10MB/s to t producers=20;wait 10min;for b in all;stop b clean;until down b;wait 3min;start b;wait 10min;end",
     );
     assert_eq!(assessment.worst_harm(), None);
+}
+
+#[test]
+fn the_longest_wait_after_a_peak_is_that_of_its_last_record() {
+    // The peak leaves 3.6 million records, which take a millisecond each.
+    let after = |time| {
+        assess(&format!(
+            "brokers=3;topic t rf=3;group t consumers=1 each=1ms;traffic 500/s;wait 10min;traffic 3000/s;wait 30min;traffic 500/s;wait {time}"
+        ))
+    };
+    assert_near(after("30min").number(Measure::LagTime), 40 * 60_000, 2);
+    assert_near(after("3h").number(Measure::LongestWait), 60 * 60_000, 2);
+}
+
+#[test]
+fn retention_takes_from_a_slow_group_only_what_it_has_not_processed() {
+    let assessment = assess(
+        "brokers=3;topic t rf=3 retention.ms=3600000 segment.bytes=100MB;group t consumers=1 each=2ms auto.offset.reset=earliest;traffic 1000/s;wait 12h",
+    );
+    let lag = assessment.outcome.group_bytes.expect("it has sizes").lag_records;
+    assert_near(assessment.number(Measure::Unprocessed), 43_200_000 / 2 - lag, 2);
+}
+
+#[test]
+fn a_lower_rate_does_no_harm() {
+    let assessment =
+        assess("brokers=3;topic t rf=3;traffic 5000/s;wait 1min;traffic 200/s;wait 1min");
+    assert_eq!(assessment.worst_harm(), None);
+}
+
+#[test]
+fn without_max_block_ms_writes_fail_and_the_application_goes_on() {
+    let assessment = assess(
+        "brokers=3 buffer.memory=1MB max.block.ms=0;topic t rf=3;traffic 2000/s producers=1;wait 30s;stop 0 crash;wait 1min",
+    );
+    assert_eq!(assessment.number(Measure::Blocked), 0);
+    assert_near(assessment.number(Measure::SendTimeouts), 18_000, 15);
+}
+
+#[test]
+fn reads_behind_slow_followers_are_late_and_do_not_stop() {
+    let summary = assess(
+        "brokers=3 network.speed=10MB/s;topic t rf=3 min.insync.replicas=2;traffic 8MB/s acks=1;wait 10min",
+    )
+    .summary(Lang::En);
+    assert!(summary.contains("readable later and later"), "{summary}");
 }

@@ -221,6 +221,8 @@ pub(crate) struct Storage {
     pub(crate) read_demands: Vec<ReadDemand>,
     /// The rate at which each leader appends.
     pub(crate) appends: SmallMap<(BrokerId, PartitionId), u64>,
+    /// When traffic was last started or changed, and `record_sizes` before that. Such a record can still be in flight.
+    pub(crate) former_record_sizes: (Millis, SmallMap<PartitionId, u64>),
     /// The leaders that would append traffic, even if the producer has yet to learn of them.
     pub(crate) admitting_leaders: SmallMap<PartitionId, BrokerId>,
     /// The size of the records of each partition's traffic.
@@ -296,7 +298,9 @@ impl Storage {
     /// How many bytes a member of the ISR may get before they have been transferred. A record of the traffic stands for many
     /// small writes, none of which waits for the transfer of the whole.
     pub(crate) fn tolerance(&self, partition: PartitionId) -> u64 {
-        self.record_sizes.get(&partition).map_or(0, |size| size * 3 / 2)
+        let (changed_at, former) = &self.former_record_sizes;
+        let former = former.get(&partition).filter(|_| self.updated_at < changed_at + 1_000);
+        self.record_sizes.get(&partition).max(former).map_or(0, |size| size * 3 / 2)
     }
 }
 

@@ -126,7 +126,7 @@ fn each_harm_of_a_load_has_its_cause() {
         ),
         (
             "network.speed=15MB/s;topic t rf=1;group t consumers=1;consume from 0;traffic 10MB/s;wait 1h",
-            "as fast as the network and the disk of broker 0",
+            "as fast as broker 0 could send",
         ),
         (
             ";topic t rf=3 partitions=2;group t consumers=2 each=10ms;traffic 500/s to t;wait 10min;stop g1 crash;wait 2min",
@@ -143,5 +143,27 @@ fn each_harm_of_a_load_has_its_cause() {
         ),
     ] {
         assert_cause(&alone(lines), words);
+    }
+}
+
+#[test]
+fn the_producers_of_two_releases_are_the_cause_where_they_differ() {
+    for (lines, before, words) in [
+        (
+            "rf=3;traffic 1/s;wait 30s;stop all crash;wait 10min;start all;wait 2min",
+            "3.9",
+            "KIP-1102",
+        ),
+        (
+            "partitions=6 rf=2 min.insync.replicas=2;traffic 3MB/s to t producers=1;wait 30s;stop 0 clean;wait 1min;start 0;wait 2min",
+            "2.8",
+            "KIP-794",
+        ),
+    ] {
+        let text =
+            format!("scenario s;cluster kafka=4.4 brokers=3;topic t {lines}").replace(';', "\n");
+        let run = Timeline::run(Rc::new(Scenario::parse(&text).expect(lines)), Settings::NONE);
+        let before = Settings::read(&format!("kafka={before}")).unwrap();
+        assert_cause(&Storyboard::new(run.unwrap(), Some(before)), words);
     }
 }

@@ -146,6 +146,9 @@ measures! {
     /// The time in which the application was blocked in `send()`, because `buffer.memory` was full or it had no metadata.
     Blocked = "blocked", ServiceHarm, IfAny, capacity::blocked,
         |run| Duration.of(run.outcome.blocked.map_or(0, |blocked| blocked.time));
+    /// Writes that failed because `send()` was blocked for `max.block.ms`.
+    SendTimeouts = "sendTimeouts", ServiceHarm, IfAny, capacity::send_timeouts,
+        |run| Records.of(run.outcome.blocked.map_or(0, |blocked| blocked.timeouts));
     /// The time in which some partition had no running leader, from the crash on.
     WithoutLeader = "withoutLeader", Cost, Always, text(Label::OutcomeWithoutLeader),
         |run| Duration.of(run.outcome.without_leader);
@@ -288,9 +291,6 @@ measures! {
             Some(slowed) => run.sized(0, slowed.never_sent),
             None => Some(run.outcome.blocked.map_or(Amount::Records(0), |blocked| blocked.unsent_amount()).into()),
         };
-    /// Writes that failed because `send()` was blocked for `max.block.ms`.
-    SendTimeouts = "sendTimeouts", ServiceHarm, IfAny, capacity::send_timeouts,
-        |run| Records.of(run.outcome.blocked.map_or(0, |blocked| blocked.timeouts));
     /// A controller that lacks committed metadata was elected. The run ends there, so its other numbers are not compared. The
     /// records of forgotten partitions count as lost.
     MetadataLost = "clusterMetadataLost", RecordHarm, IfAny, metadata::lost,

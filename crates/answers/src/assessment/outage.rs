@@ -176,6 +176,11 @@ impl WaitsFor {
             ReadObstacle::NoLeader => {
                 WaitsFor::of_partitions(state, blocked, Node::Consumer, Acks::Leader)
             }
+            ReadObstacle::NothingCommitted
+                if user_partitions(state).any(|id| state.outruns_minimum(id)) =>
+            {
+                Some(WaitsFor::LowerWriteRate)
+            }
             ReadObstacle::NothingCommitted => {
                 WaitsFor::of_partitions(state, blocked, Node::Consumer, Acks::All)
             }

@@ -69,9 +69,10 @@ impl Assessment {
     pub(super) fn describe_block(&self, measure: Measure, lang: Lang) -> Option<String> {
         let writes = || assessment::writes(lang, self.amount(measure));
         Some(match (measure, self.outcome.blocked) {
-            (Measure::Blocked, None) => words::never_blocks(lang),
+            (Measure::Blocked, _) if self.number(measure) == 0 => words::never_blocks(lang),
             (Measure::Blocked, Some(blocked)) => {
-                let after = short_duration(lang, blocked.after);
+                // Writes are simulated a second at a time.
+                let after = short_duration(lang, blocked.after.max(1_000));
                 match blocked.cause {
                     BlockedBy::NoMetadata => words::blocks_without_metadata(lang, after),
                     BlockedBy::Outage if self.partitioning.is_some() => {

@@ -206,6 +206,11 @@ impl Assessment {
             }
             (Measure::WithoutWrites, _) => self
                 .with_partitioning(words::writes_stop(lang, self.writes.extent(&time, lang)), lang),
+            (Measure::WithoutReads, _)
+                if self.reads.waits_for == Some(WaitsFor::LowerWriteRate) =>
+            {
+                capacity::reads_fall_behind(lang)
+            }
             (Measure::WithoutReads, _) if self.reads.cause == Some(OutageCause::BelowMinimum) => {
                 words::minimum_blocks_reads(
                     lang,

@@ -177,6 +177,9 @@ impl Comparison {
                 let earlier = capacity::rate_for(lang, rate, before.slowed_time(lang));
                 result::was(lang, now.describe(measure, lang), earlier)
             }
+            Measure::Blocked if old > 0 && new > 0 => {
+                result::was(lang, capacity::blocked_for(lang, new_time), old_time)
+            }
             Measure::LongestWait => self.describe_longest_wait(lang),
             Measure::MeanWait => {
                 consumers::mean_wait_change(lang, wait_time(lang, new), wait_time(lang, old))

@@ -78,8 +78,10 @@ impl Producer {
         if source.is_blocked() {
             let (refused, shortfall) = (write.offered - write.accepted, &mut traffic.shortfall.0);
             let time = scaled(next - turn.now, source.refused_permille(), 1_000);
-            shortfall.count_blocked(turn.now, time);
             let max_block = turn.hosts.deployment.producer_buffer.0.max_block();
+            if max_block > 0 {
+                shortfall.count_blocked(turn.now, time);
+            }
             if source.count_blocked(refused, time, max_block, shortfall) && max_block > 0 {
                 turn.fact(Fact::SendTimedOut { time: max_block });
             }

@@ -74,6 +74,8 @@ impl Cluster {
                 if !self.producer.replaced_at.0.is_empty() {
                     self.note_new_producer();
                 }
+                let storage = &mut self.hosts.storage.0;
+                storage.former_record_sizes = (self.now, storage.record_sizes.clone());
                 let (mut turn, nodes) = self.turn(Node::Producer);
                 nodes.producer.start_traffic(plan, &mut turn);
                 // The first record stands for a second of writes, which must also fit through the leader.

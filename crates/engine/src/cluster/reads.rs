@@ -1,7 +1,7 @@
 //! Sets the rates at which consumers read records with sizes, and moves them through the logs. See [`crate::reads`].
 
 use highwater_protocol::backpressure::consumer_id;
-use highwater_protocol::bandwidth::{Flow, LimitedBy, Share, bytes_in};
+use highwater_protocol::bandwidth::{Flow, LimitedBy, Share, bytes_in, time_for};
 use highwater_protocol::keyless::{least_where, scaled};
 use highwater_protocol::lag::Millis;
 use highwater_protocol::log::{Entry, ReplicaLog};
@@ -74,24 +74,22 @@ impl Cluster {
         self.hosts.storage.0.reads = reads;
     }
 
-    /// Notes for how long the byte has waited that each consumer is reading. A lag can peak in the middle of a record.
+    /// Notes how long the bytes have waited that each consumer has just read. A lag can peak in the middle of a record.
     pub(super) fn note_read_waits(&mut self) {
         let mut reads = std::mem::take(&mut self.hosts.storage.0.reads);
         for (&(subscriber, partition), read) in reads.iter_mut() {
             let mut bytes =
                 if read.limit.is_some() { read.ahead.max(0).cast_unsigned() } else { 0 };
             for entry in self.readable(subscriber, partition, read.offset) {
-                let size = self.ledger.size_of(entry.record);
-                if bytes > size {
-                    bytes -= size;
-                    continue;
+                if bytes == 0 {
+                    break;
                 }
-                if (1..size).contains(&bytes) {
-                    let before = ReadBefore {
-                        bytes,
-                        longest_wait: read.longest_wait,
-                        ..ReadBefore::default()
-                    };
+                let own = bytes.min(self.ledger.size_of(entry.record));
+                bytes -= own;
+                let (ago, longest_wait) =
+                    (time_for(bytes, read.rate).unwrap_or(0), read.longest_wait);
+                let before = ReadBefore { bytes: own, missed: 0, ago, longest_wait };
+                if own > 0 {
                     read.longest_wait = self.ledger.wait_so_far(
                         subscriber,
                         partition,
@@ -100,7 +98,6 @@ impl Cluster {
                         self.now,
                     );
                 }
-                break;
             }
         }
         self.hosts.storage.0.reads = reads;
@@ -172,10 +169,13 @@ impl Cluster {
     /// Starts a read again where its consumer has moved to, or where retention has overtaken it inside a record.
     fn follow_position(&mut self, fetch: &Fetch) {
         let Fetch { subscriber, partition, position, .. } = *fetch;
-        let next = self.readable(subscriber, partition, position).first().map(|entry| entry.record);
+        let is_deleted =
+            self.acting_leader(partition).is_some_and(|leader| position < leader.log.start());
+        let first = self.readable(subscriber, partition, position).first();
+        let next = first.filter(|_| !is_deleted).map(|entry| entry.record);
         let read =
             self.hosts.storage.0.reads.get_or_insert_with((subscriber, partition), Read::default);
-        if read.offset != position {
+        if read.offset != position || is_deleted {
             if let (Subscriber::Group(index), Some(record)) = (subscriber, read.next) {
                 let processed = read.progress(record).saturating_sub(read.missed);
                 let parts = &mut self.ledger.outside.0.groups[index].processed_parts.0;

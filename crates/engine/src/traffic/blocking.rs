@@ -95,7 +95,7 @@ impl Source {
         // A skip has several parts, and each can be shorter than a call.
         let earlier = self.blocking.skipped;
         let calls = (max_block > 0).then(|| calls_in(earlier + time) - calls_in(earlier));
-        shortfall.blocked += blocked_in(time);
+        shortfall.blocked += calls.map_or(0, |_| blocked_in(time));
         self.count_refused(bytes_in(refused, time), calls, shortfall);
         self.blocking.skipped += time;
     }

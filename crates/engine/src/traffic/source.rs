@@ -182,6 +182,10 @@ impl Source {
         self.targets.iter().map(|target| target.partition)
     }
 
+    pub(crate) fn started_at(&self) -> Millis {
+        self.started_at
+    }
+
     /// When the application writes its next record.
     pub(crate) fn next_at(&self) -> Millis {
         self.started_at + Millis::from(self.written) * 1_000 / Millis::from(self.pace)

@@ -4,6 +4,7 @@ use highwater_engine::capacity::WRITE_RATE_MAX;
 use highwater_engine::command::{Command, Produce, RecordKey};
 use highwater_engine::traffic::{Partitioning, Producers, RECORD_RATE_MAX, Traffic, TrafficPlan};
 use highwater_input::units::exact_size;
+use highwater_protocol::buffer::BUFFER_MEMORY;
 use highwater_protocol::produce::Acks;
 
 use super::actions::restriction_and_end;
@@ -113,6 +114,9 @@ pub(super) fn traffic(cursor: &mut Cursor<'_>, names: &Names) -> Parsed<Command>
     let rate = if bytes.is_some() { 1 } else { record_rate(cursor)? };
     let (mut target, mut keys, mut acks, mut retries) = (None, None, None, None);
     let (mut count, mut batch_size, mut record_size) = (None, None, None);
+    // Kafka's producer fails every write if a record or a batch does not fit into its buffer.
+    let memory = names.deployment.producer_buffer.0.memory.unwrap_or(BUFFER_MEMORY);
+    let largest = memory.min(Producers::BATCH_SIZE_MAX.into());
     loop {
         if target.is_none() && cursor.takes_word("to") {
             target = Some(cursor.word(Kind::Partition)?);
@@ -124,18 +128,26 @@ pub(super) fn traffic(cursor: &mut Cursor<'_>, names: &Names) -> Parsed<Command>
             count = Some(cursor.number(1, Producers::COUNT_MAX)?);
         } else if batch_size.is_none() && cursor.takes_word("batch.size") {
             cursor.equals()?;
-            batch_size = Some(size_up_to(cursor, Producers::BATCH_SIZE_MAX.into())?);
+            batch_size = Some(size_up_to(cursor, largest, "buffer.memory")?);
         } else if record_size.is_none() && cursor.takes_word("record.size") {
             cursor.equals()?;
             // Traffic has at least one record a second, and no more than the highest rate in bytes.
             let most = bytes.unwrap_or(WRITE_RATE_MAX / u64::from(rate));
-            record_size = Some(size_up_to(cursor, most.min(Producers::BATCH_SIZE_MAX.into()))?);
+            record_size = Some(if most < largest {
+                size_up_to(cursor, most, "traffic")?
+            } else {
+                size_up_to(cursor, largest, "buffer.memory")?
+            });
         } else if acks.is_none() && cursor.takes_word("acks") {
             cursor.equals()?;
             acks = Some(cursor.value_as(Setting::Acks)?);
         } else if retries.is_none() && cursor.takes_word("retries") {
             cursor.equals()?;
             retries = Some(cursor.number(0, MOST_RETRIES)?);
+        } else if cursor.peek_word().is_some_and(|word| word.text != "in") {
+            let options =
+                ["to", "keys", "record.size", "producers", "batch.size", "acks", "retries", "in"];
+            return Err(cursor.unexpected(options.map(Alternative::Word).into()));
         } else {
             break;
         }
@@ -168,8 +180,13 @@ pub(super) fn traffic(cursor: &mut Cursor<'_>, names: &Names) -> Parsed<Command>
     .into())
 }
 
-fn size_up_to(cursor: &mut Cursor<'_>, most: u64) -> Parsed<u32> {
-    let wrong = cursor.unexpected(vec![Alternative::Name(format!("1B … {}", exact_size(most)))]);
+/// The error names what has set the limit, unless that is the largest batch.
+fn size_up_to(cursor: &mut Cursor<'_>, most: u64, limited_by: &str) -> Parsed<u32> {
+    let mut range = format!("1B … {}", exact_size(most));
+    if most < Producers::BATCH_SIZE_MAX.into() {
+        range = format!("{range} ({limited_by})");
+    }
+    let wrong = cursor.unexpected(vec![Alternative::Name(range)]);
     let size = cursor.bytes(0)?.cast_unsigned();
     if (1..=most).contains(&size) {
         Ok(size as u32)

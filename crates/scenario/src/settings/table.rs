@@ -199,7 +199,7 @@ settings! {
     RequestTimeout: timing!("request.timeout.ms", request_timeout);
     RetryBackoff: timing!("retry.backoff.ms", retry_backoff);
     DeliveryTimeout: timing!("delivery.timeout.ms", delivery_timeout);
-    BufferMemory: config("buffer.memory", Bytes(1_024), field!(Config.producer_buffer.0.memory?))
+    BufferMemory: config("buffer.memory", Bytes(16_384), field!(Config.producer_buffer.0.memory?))
         .default(Release(|_| BUFFER_MEMORY.encode()));
     MaxBlock: config("max.block.ms", MS_OR_ZERO, field!(Config.producer_buffer.0.max_block?))
         .default(Release(|_| MAX_BLOCK.encode()));

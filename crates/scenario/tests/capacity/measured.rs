@@ -150,6 +150,24 @@ fn scripts_take_as_long_as_in_the_lab() {
 }
 
 #[test]
+fn as_many_bytes_are_acknowledged_fail_and_are_never_sent_as_in_the_lab() {
+    for (text, measured) in [
+        (include_str!("lab/keyless-after-crash.hw"), [89_355_000, 724_000, 0]),
+        (include_str!("lab/keys-fill-small-buffer.hw"), [40_031_000, 10_000, 24_991_000]),
+        (include_str!("lab/saturated-leader-acks-1.hw"), [85_424_000, 0, 150_579_000]),
+        (include_str!("lab/sticky-below-minimum.hw"), [23_536_000, 5_203_000, 0]),
+    ] {
+        let run = play_text(text);
+        let (bytes, shortfall) =
+            (bytes(&run), run.state_at(script_end(&run)).traffic().shortfall());
+        let failed = bytes.rejected + bytes.timed_out + shortfall.expired + shortfall.timed_out;
+        assert_near(bytes.acknowledged, measured[0], 10);
+        assert_near(failed, measured[1], 25);
+        assert_near(shortfall.never_sent, measured[2], 10);
+    }
+}
+
+#[test]
 fn a_saturated_link_leaves_the_controller_of_a_combined_node_active() {
     play_text(include_str!("lab/combined-nodes-saturated.hw"));
 }

@@ -143,6 +143,7 @@ fn wrong_options_are_errors() {
         ("100B/s record.size=1kB", "100B"),
         ("1000000/s record.size=20kB", "10kB"),
         ("5/s keys=10001", "10000"),
+        ("5/s recordsize=1kB", "record.size"),
     ] {
         let errors =
             Scenario::parse(&text(&format!("{START}; traffic {options}"))).expect_err(options);
@@ -156,5 +157,16 @@ fn more_producers_or_weaker_acks_leave_the_follower_behind() {
         play(&format!(
             "{START}; {HALF}; traffic 1MB/s producers=1; wait 40s; traffic 1MB/s {options}; wait 60s; expect isr = 0,1"
         ));
+    }
+}
+
+#[test]
+fn a_record_or_a_batch_has_to_fit_into_the_buffer() {
+    for options in ["record.size=1MB", "producers=1 batch.size=200kB"] {
+        let text = super::text(&format!(
+            "brokers=1 buffer.memory=100kB;topic t rf=1;traffic 5/s {options}"
+        ));
+        let errors = Scenario::parse(&text).expect_err(options);
+        assert!(errors[0].to_string().ends_with("1B … 100kB (buffer.memory)"), "{errors:?}");
     }
 }

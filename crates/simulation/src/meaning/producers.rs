@@ -53,7 +53,7 @@ pub(super) fn has_blocked(evidence: &Evidence<'_>, state: State<'_>, cause: Bloc
                 | Fact::SendAwaitsMetadata
         ),
     };
-    evidence.has(is_announced) && state.traffic().shortfall().blocked > 0
+    evidence.has(is_announced) && state.traffic().shortfall().first_block.is_some()
 }
 
 /// What the producer holds. A record without a size has the default one.

@@ -1,6 +1,7 @@
 //! Why an application could not write at its rate.
 
 use highwater_engine::{Fact, PartitionId};
+use highwater_protocol::keyless::Partitioner;
 use highwater_scenario::Timeline;
 
 use super::{Decision, DecisionKind};
@@ -15,6 +16,37 @@ pub(super) fn of_block(run: &Timeline, partition: PartitionId) -> Option<Decisio
         };
         Some(Decision::new(kind, partition, run.position_of(event.id)?))
     })
+}
+
+/// What the producers of two releases have done differently in the same outage.
+pub(super) fn of_changed_producer(
+    runs: [&Timeline; 2],
+    partition: PartitionId,
+) -> Option<[Decision; 2]> {
+    let releases = runs.map(|run| run.last().kafka());
+    let blocks = runs.map(|run| {
+        of_block(run, partition).filter(|block| block.kind == DecisionKind::HadNoMetadata)
+    });
+    if releases[0].rebootstraps_by_default() != releases[1].rebootstraps_by_default()
+        && let Some(index) = blocks.iter().position(Option::is_some)
+        && let (Some(block), None) = (&blocks[index], &blocks[1 - index])
+    {
+        let position = runs[1 - index].position_at(runs[index].time_at(block.position));
+        let kept = Decision::new(DecisionKind::KeptMetadata, partition, position);
+        return Some(if index == 0 { [block.clone(), kept] } else { [kept, block.clone()] });
+    }
+    let avoids = runs.map(|run| run.last().traffic().has_avoided_partition());
+    let [first, second] = releases.map(Partitioner::of);
+    if first == second || avoids != [true, false] {
+        return None;
+    }
+    // Both runs are shown at the time when the worse one first fails or blocks.
+    let is_harm = |fact: &Fact| {
+        matches!(fact, Fact::BufferFull { .. } | Fact::Refused { .. } | Fact::Unknown { .. })
+    };
+    let time = runs[1].events().find(|event| is_harm(&event.fact))?.at;
+    let kinds = [DecisionKind::KeylessAvoided, DecisionKind::KeylessStayed];
+    Some([0, 1].map(|index| Decision::new(kinds[index], partition, runs[index].position_at(time))))
 }
 
 /// The replica that has held the producers furthest below their rate: at the end, or else when they began to slow down.

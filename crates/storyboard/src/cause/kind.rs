@@ -143,6 +143,12 @@ pub enum DecisionKind {
     BufferFilled,
     /// `send()` blocked, because the producer reached no broker and had no metadata.
     HadNoMetadata,
+    /// The producer reached no broker, and did not discard its metadata.
+    KeptMetadata,
+    /// Most records without keys went elsewhere while a partition took no writes.
+    KeylessAvoided,
+    /// They did not.
+    KeylessStayed,
     /// The network or the disk of this leader could not take the writes any faster.
     SlowLeader(BrokerId),
     /// The acks waited for this member of the ISR, which fetched more slowly than the application wrote.
@@ -306,6 +312,9 @@ impl DecisionKind {
             | Self::SkippedAborted => Question::Transaction,
             Self::BufferFilled
             | Self::HadNoMetadata
+            | Self::KeptMetadata
+            | Self::KeylessAvoided
+            | Self::KeylessStayed
             | Self::SlowLeader(_)
             | Self::SlowFollower(_) => Question::Backpressure,
             Self::Group(decision) => decision.question(),

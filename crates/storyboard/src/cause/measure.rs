@@ -111,6 +111,12 @@ pub(super) fn of_change(
 ) -> Option<[Decision; 2]> {
     let (measure, partition) = (difference.measure, scope.partition);
     match subject(measure)? {
+        Subject::FailedWrite | Subject::Block
+            if let Some(decisions) =
+                backpressure::of_changed_producer([better, worse], partition) =>
+        {
+            Some(decisions)
+        }
         Subject::LostRecord => loss::of_change(better, worse, measure),
         Subject::Divergence => truncation::of_changed_divergence(better, worse),
         Subject::Duplicate => retry::of_changed_duplicate(better, worse),

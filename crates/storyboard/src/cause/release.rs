@@ -21,6 +21,8 @@ fn rules(kind: DecisionKind) -> &'static [Rule] {
         | DecisionKind::IneligibleAfterUncleanShutdown(_)
         | DecisionKind::ElrCleared => &[Rule::EligibleLeaderReplicas],
         DecisionKind::HighWatermarkNotHeld => &[Rule::StrictMinIsr],
+        DecisionKind::HadNoMetadata => &[Rule::RebootstrapByDefault],
+        DecisionKind::KeylessAvoided => &[Rule::AdaptivePartitioner],
         DecisionKind::RetryRecognized => &[Rule::Transactions],
         DecisionKind::DelayedEndIgnored => &[Rule::EpochPerTransaction],
         DecisionKind::SessionExpired { .. } => &[Rule::ZooKeeper, Rule::LongZooKeeperSession],

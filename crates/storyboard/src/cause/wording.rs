@@ -100,6 +100,9 @@ impl DecisionKind {
             }
             Self::BufferFilled => words::buffer_filled(lang),
             Self::HadNoMetadata => words::had_no_metadata(lang),
+            Self::KeptMetadata => words::kept_metadata(lang),
+            Self::KeylessAvoided => words::keyless_avoided(lang),
+            Self::KeylessStayed => words::keyless_stayed(lang),
             Self::SlowLeader(_) => words::slow_leader(lang, brokers),
             Self::SlowFollower(_) => words::slow_follower(lang, brokers),
             Self::Relayed => words::relayed(lang, writes),

@@ -67,7 +67,7 @@ impl Cluster {
         let (subscriber, partition) = key;
         let sizes = &self.ledger.sizes.0;
         // The consumer first gets the records that it has read during the last skip.
-        let has_arrived = read.next.is_some_and(|record| sizes.of(record) <= read.progress(record));
+        let has_arrived = read.next.is_none_or(|record| sizes.of(record) <= read.progress(record));
         if has_arrived || read.is_out_of_range || self.fast_forward() != FastForward::Full {
             return 0;
         }

@@ -106,7 +106,14 @@ impl Cluster {
         // New writes would get the timestamps of a record from before a gap in the traffic.
         let since = (log.end().0 - offset.0) as Millis * load.interval;
         let written = self.ledger.sizes.0.time_of(record, u64::MAX)?;
+        // The wait of a consumer that is behind follows from the times of the bytes, which are even within a record.
+        let has_other_rate = !self.hosts.storage.0.reads.is_empty()
+            && self.traffic().running_sources().any(|source| {
+                self.ledger.sent_at(record) < source.started_at()
+                    && source.partitions().any(|id| id == partition)
+            });
         let is_steady = has_usual_result
+            && !has_other_rate
             && self.run_time().since(written) <= since + BACKLOG_MAX
             && self.is_plain_traffic(record)
             && pending.filter(|batch| batch.partition == partition).count() <= 2
