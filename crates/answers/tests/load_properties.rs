@@ -140,8 +140,8 @@ fn check_capacity(case: &Case, run: &Timeline) -> Result<(), String> {
     let states = Vec::from_iter(
         positions.map(|position| (run.state_at(position).now(), moved_bytes(run, position))),
     );
-    // A batch has up to eight seconds of writes, and arrives at once at each follower and at the group.
-    let batch = 9 * case.byte_rate();
+    // A batch has up to eight seconds of writes, and each reader can get two records ahead of its rate.
+    let batch = 10 * case.byte_rate();
     let senders = case.partitions.min(BROKERS);
     for (index, (from, (before, sent_before))) in states.iter().enumerate() {
         for (to, (after, sent)) in &states[index + 1..] {

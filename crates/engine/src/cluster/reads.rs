@@ -211,7 +211,9 @@ impl Cluster {
         let records =
             member.filter(|member| member.time_per_record() > 0).map(GroupConsumer::poll_limit);
         let poll = u64::from(records.unwrap_or(0)) * self.record_bytes_in(partition, read);
-        let usual_backlog = poll + storage.tolerance(partition);
+        // What a consumer gets ahead of its rate must not be more than its broker sends in a second.
+        let speed = self.hosts.append_limit(broker).map_or(u64::MAX, |limit| limit.rate);
+        let usual_backlog = poll.min(speed) + storage.tolerance(partition);
         let is_behind = self.unread_bytes((subscriber, partition), read) > usual_backlog;
         let flow = Flow {
             leader: broker,
@@ -285,7 +287,8 @@ impl Cluster {
             read.write_rate = demand.write_rate;
             read.rate = if by_broker.is_some() { share.rate } else { demand.flow.write_rate };
             read.lead = match read.limit {
-                Some(_) if demand.poll > 0 => demand.poll,
+                Some(ReadLimit::PollInterval) => demand.poll,
+                Some(_) if demand.poll > 0 => demand.poll.min(demand.usual_backlog),
                 Some(_) => demand.usual_backlog,
                 None if has_speed || demand.poll > 0 => 2 * demand.usual_backlog,
                 None => u64::MAX,

@@ -385,6 +385,12 @@ impl Said<'_> {
                             if member == id && (from..to).contains(&offset)
                     )
             }),
+            // A group that runs from the start has committed before the run.
+            Fact::OffsetExpired { partition, offset }
+                if evidence.run.state_at(0).committed(partition) == Some(offset) =>
+            {
+                true
+            }
             Fact::OffsetCommitted { offset, .. } | Fact::OffsetExpired { offset, .. } => {
                 let mut commits = evidence
                     .committed

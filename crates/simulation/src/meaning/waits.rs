@@ -173,7 +173,12 @@ impl ObservedWaits {
                     let work = (longest + reader.slowest) * records_at_most(state, *record);
                     let is_certain = candidates.len() == 1 && reader.finished.insert(*record);
                     let at_least = if is_certain { played.saturating_sub(work) } else { 0 };
-                    self.note((at_least, total.saturating_sub(shortest)));
+                    // The last of the records that one with a size stands for can need only a part of that time.
+                    let has_size = state.ledger().size_of(*record) > 0;
+                    self.note((
+                        at_least,
+                        total.saturating_sub(if has_size { 0 } else { shortest }),
+                    ));
                 }
             }
             _ => {}
