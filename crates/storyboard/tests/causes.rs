@@ -167,3 +167,13 @@ fn the_producers_of_two_releases_are_the_cause_where_they_differ() {
         assert_cause(&Storyboard::new(run.unwrap(), Some(before)), words);
     }
 }
+
+#[test]
+fn the_cause_of_a_growing_lag_is_shown_after_it_has_grown() {
+    let text = "scenario s;cluster kafka=4.4 brokers=3;topic t rf=3;group t consumers=1 each=100ms;traffic 30/s;wait 1h";
+    let scenario = Rc::new(Scenario::parse(&text.replace(';', "\n")).unwrap());
+    let run = Timeline::run(scenario, Settings::NONE).unwrap();
+    let storyboard = Storyboard::new(run.clone(), None);
+    let decision = storyboard.cause().unwrap().decisions().next().unwrap();
+    assert!(run.time_at(decision.position) > 30 * 60_000);
+}

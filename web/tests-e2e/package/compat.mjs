@@ -11,7 +11,7 @@ const releases = RELEASES.slice(RELEASES.indexOf(RELEASE)).map((release) => JSON
 const api = await importInstalled("highwater");
 
 /** The digests of the calls that play a corrected run. compat/README.md has the reason for each. */
-const CORRECTED_DIGESTS = { 'run ../e6668579/scenarios/manual-rebuild.hw {"kafka":"4.4"}': "bd65325964b7e76a" };
+const CORRECTED_DIGESTS = { 'run ../e6668579/scenarios/manual-rebuild.hw {"kafka":"4.4"}': "b868670fe2a14d3c" };
 
 /** The items or entries that all releases list under a key. */
 function listed(key) {

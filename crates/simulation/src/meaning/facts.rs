@@ -385,9 +385,14 @@ impl Said<'_> {
                             if member == id && (from..to).contains(&offset)
                     )
             }),
-            // A group that runs from the start has committed before the run.
+            // The position in an idle partition is part of another partition's commit, and has no record of its own.
             Fact::OffsetExpired { partition, offset }
-                if evidence.run.state_at(0).committed(partition) == Some(offset) =>
+                if let Some(position) = evidence.run.position_of(event.id)
+                    && evidence
+                        .run
+                        .state_at(position - 1)
+                        .groups()
+                        .any(|group| group.committed(partition) == Some(offset)) =>
             {
                 true
             }

@@ -6,7 +6,7 @@ use highwater_engine::group::CommitTime;
 use highwater_engine::group_obstacle::GroupObstacle;
 use highwater_engine::group_status::GroupStatus;
 use highwater_engine::reads::ReadLimit;
-use highwater_engine::{Cluster, Fact, Node, PartitionId};
+use highwater_engine::{Cluster, Event, Fact, Node, PartitionId};
 use highwater_protocol::bandwidth::LimitedBy;
 use highwater_protocol::group::MemberGone;
 use highwater_protocol::lag::Millis;
@@ -145,7 +145,7 @@ fn explain(reading: &Reading<'_>, wait: &Period) -> Option<Decision> {
 
 fn in_middle(reading: &Reading<'_>, wait: &Period) -> Option<Decision> {
     let (run, partition) = (reading.write.run, reading.write.batch.partition);
-    let position = run.position_at(middle(wait));
+    let position = after_growth(reading, run.position_at(middle(wait)));
     let state = run.state_at(position);
     let group = state.group_named(reading.group.name())?;
     let decided = |kind| Some(reading.decided_at(position, kind));
@@ -234,6 +234,18 @@ fn in_middle(reading: &Reading<'_>, wait: &Period) -> Option<Decision> {
         }
         _ => outage::reader_obstacle(run, partition, middle(wait)),
     }
+}
+
+/// The position after a skip in which a group stays too slow, where its lag shows. Any other position stays as it is.
+fn after_growth(reading: &Reading<'_>, position: usize) -> usize {
+    let (run, partition) = (reading.write.run, reading.write.batch.partition);
+    let limit =
+        |position| run.state_at(position).group_named(reading.group.name())?.read_limit(partition);
+    let is_skip = |event: &Event| matches!(event.fact, Fact::TimeSkipped { .. });
+    let stays_slow = position < run.len()
+        && run.events_at(position + 1).iter().any(is_skip)
+        && limit(position).is_some_and(|before| limit(position + 1) == Some(before));
+    position + usize::from(stays_slow)
 }
 
 fn since_poll(run: &Timeline, consumer: u8, time: Millis) -> Option<Millis> {
