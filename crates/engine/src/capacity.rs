@@ -12,9 +12,8 @@ use highwater_protocol::segments::TopicSizes;
 use highwater_protocol::{BrokerId, PartitionId, RecordId};
 
 use crate::clock::RunTime;
-use crate::cluster::ReadDemand;
 use crate::config::ClusterConfig;
-use crate::reads::Read;
+use crate::reads::{Read, ReadDemand};
 use crate::table::{Rare, SmallMap};
 use crate::wait_log::Subscriber;
 

@@ -76,7 +76,6 @@ use crate::turn::Turn;
 pub use crate::ledger::BATCH_RECORDS_MAX;
 pub(crate) use causes::Causes;
 pub(crate) use group::{CoordinatedGroup, GroupNode};
-pub(crate) use reads::ReadDemand;
 pub(crate) use settle::Handling;
 #[doc(hidden)]
 pub use skipping::{Activity, SKIPPED_MAX};

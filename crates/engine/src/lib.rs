@@ -114,6 +114,7 @@ pub mod reconcile;
 mod remote_storage;
 mod send_buffer;
 mod settled;
+mod shortfall;
 mod sizes;
 mod stable;
 pub mod start;

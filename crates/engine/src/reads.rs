@@ -5,12 +5,13 @@
 
 use std::mem::take;
 
-use highwater_protocol::bandwidth::{LimitedBy, time_for};
+use highwater_protocol::bandwidth::{Flow, LimitedBy, time_for};
 use highwater_protocol::lag::Millis;
 use highwater_protocol::log::Entry;
-use highwater_protocol::{Offset, RecordId};
+use highwater_protocol::{Offset, PartitionId, RecordId};
 
 use crate::sizes::Sizes;
+use crate::wait_log::Subscriber;
 
 /// Why a consumer does not read faster.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
@@ -20,6 +21,21 @@ pub enum ReadLimit {
     /// That time makes a full poll take longer than `max.poll.interval.ms`. Each poll is then simulated.
     PollInterval,
     Broker(LimitedBy),
+}
+
+/// A consumer's fetches of one partition, and the rate that its processing allows.
+#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
+pub(crate) struct ReadDemand {
+    pub(crate) subscriber: Subscriber,
+    pub(crate) partition: PartitionId,
+    pub(crate) flow: Flow,
+    /// The rate at which the partition is written.
+    pub(crate) write_rate: u64,
+    pub(crate) limit: Option<ReadLimit>,
+    /// The bytes that a consumer without a limit can have left to read.
+    pub(crate) usual_backlog: u64,
+    /// The bytes of one poll; 0 if processing takes no time.
+    pub(crate) poll: u64,
 }
 
 /// The reads of one partition by a group or by the consumer.

@@ -15,10 +15,10 @@ use highwater_protocol::{BrokerId, PartitionId};
 use crate::ids::BatchId;
 use crate::send_buffer::SendBuffer;
 #[doc(hidden)]
-pub use crate::send_buffer::Shortfall;
+pub use crate::shortfall::{Block, BlockCause, Shortfall};
 use crate::table::{Rare, SmallMap, SmallSet};
 #[doc(hidden)]
-pub use blocking::{Block, BlockCause, BufferUse};
+pub use blocking::BufferUse;
 pub(crate) use source::{Conditions, Congestion, PartitionQueue, Source};
 
 /// The highest rate at which each record is simulated, in records per second.

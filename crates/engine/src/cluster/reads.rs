@@ -12,23 +12,8 @@ use crate::client::member::GroupConsumer;
 use crate::command::Node;
 use crate::consumer::{LogEdge, Seeking};
 use crate::group::CommitTime;
-use crate::reads::{Read, ReadBefore, ReadLimit};
+use crate::reads::{Read, ReadBefore, ReadDemand, ReadLimit};
 use crate::wait_log::Subscriber;
-
-/// A consumer's fetches of one partition, and the rate that its processing allows.
-#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
-pub(crate) struct ReadDemand {
-    pub(crate) subscriber: Subscriber,
-    pub(crate) partition: PartitionId,
-    pub(crate) flow: Flow,
-    /// The rate at which the partition is written.
-    write_rate: u64,
-    limit: Option<ReadLimit>,
-    /// The bytes that a consumer without a limit can have left to read.
-    usual_backlog: u64,
-    /// The bytes of one poll; 0 if processing takes no time.
-    poll: u64,
-}
 
 /// A partition that a consumer is fetching.
 #[derive(Clone, Copy)]

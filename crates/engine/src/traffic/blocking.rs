@@ -5,27 +5,8 @@ use highwater_protocol::bandwidth::bytes_in;
 use highwater_protocol::keyless::scaled;
 use highwater_protocol::lag::Millis;
 
-use super::{Shortfall, Source};
-
-/// What `send()` waits for.
-#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
-pub enum BlockCause {
-    /// `buffer.memory` is full of writes that a partition does not acknowledge.
-    Outage,
-    /// `buffer.memory` is full of writes that a partition takes too slowly.
-    SlowReplica,
-    /// The producer reaches no broker, and has no metadata.
-    NoMetadata,
-}
-
-/// When `send()` began to block.
-#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
-pub struct Block {
-    /// What it waited for.
-    pub cause: BlockCause,
-    /// The time since writes began to wait.
-    pub after: Millis,
-}
+use super::Source;
+use crate::shortfall::{BlockCause, Shortfall};
 
 /// How much of `buffer.memory` the producers use for writes that have to wait.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug, Default)]

@@ -385,24 +385,8 @@ impl Said<'_> {
                             if member == id && (from..to).contains(&offset)
                     )
             }),
-            // The position in an idle partition is part of another partition's commit, and has no record of its own.
-            Fact::OffsetExpired { partition, offset }
-                if let Some(position) = evidence.run.position_of(event.id)
-                    && evidence
-                        .run
-                        .state_at(position - 1)
-                        .groups()
-                        .any(|group| group.committed(partition) == Some(offset)) =>
-            {
-                true
-            }
             Fact::OffsetCommitted { offset, .. } | Fact::OffsetExpired { offset, .. } => {
-                let mut commits = evidence
-                    .committed
-                    .iter()
-                    .rev()
-                    .filter_map(|it| state.0.ledger().commit_in(*it));
-                commits.any(|it| it.offset == offset)
+                super::groups::was_committed(evidence, state, event, offset)
             }
             Fact::GroupRebalanced { generation, .. } => {
                 state.groups().any(|it| generation <= it.state().generation)

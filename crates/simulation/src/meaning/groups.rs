@@ -4,7 +4,8 @@ use std::collections::BTreeSet;
 
 use highwater_engine::ledger::ProduceOutcome;
 use highwater_engine::pair::Pair;
-use highwater_protocol::RecordId;
+use highwater_engine::{Event, Fact};
+use highwater_protocol::{Offset, RecordId};
 
 use super::evidence::Evidence;
 use super::sizes::amount;
@@ -101,4 +102,27 @@ pub(super) fn aborted(state: State<'_>) -> u64 {
     let aborted = records.filter(|record| state.ledger().is_aborted(*record));
     aborted.filter(|record| state.groups().any(|group| group.times_done(*record) > 0)).count()
         as u64
+}
+
+/// Whether the offset that an event commits or expires has been committed.
+pub(super) fn was_committed(
+    evidence: &Evidence<'_>,
+    state: State<'_>,
+    event: &Event,
+    offset: Offset,
+) -> bool {
+    // The position in an idle partition is part of another partition's commit, and has no record of its own.
+    if let Fact::OffsetExpired { partition, .. } = event.fact
+        && let Some(position) = evidence.run.position_of(event.id)
+        && evidence
+            .run
+            .state_at(position - 1)
+            .groups()
+            .any(|group| group.committed(partition) == Some(offset))
+    {
+        return true;
+    }
+    let mut commits =
+        evidence.committed.iter().rev().filter_map(|record| state.ledger().commit_in(*record));
+    commits.any(|commit| commit.offset == offset)
 }
