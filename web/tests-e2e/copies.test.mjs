@@ -43,8 +43,8 @@ test("under a load, tiered storage shortens a rebuild", async (t) => {
   const { page } = await open(t, { path: "" });
   await reader.fail(page, "disk-dies");
   await reader.shape(page, { "load-2": true, "tiered-on": true });
-  await says(page, /back in sync after .*, not 1 h 33 min/);
-  await page.getByTestId("before-diagram").filter({ hasText: "1 h 28 min left" }).waitFor();
+  await says(page, /back in sync after .*, not 1 h 39 min/);
+  await page.getByTestId("before-diagram").filter({ hasText: "1 h 33 min left" }).waitFor();
 });
 
 test("a listed failure shows the source, and a source that returns fills the gap in the target", async (t) => {

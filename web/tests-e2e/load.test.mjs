@@ -32,7 +32,7 @@ test("a copy that never ends names its limit, and undo takes back one slider", a
   await reader.shape(page, { "write-rate": 7 });
   await page.getByText("even without a failure").first().waitFor();
   await click(page, "undo");
-  await shows(page, "copies", "for 1 h 33 min");
+  await shows(page, "copies", "for 1 h 39 min");
 });
 
 test("two runs of different lengths survive undo", async (t) => {

@@ -124,10 +124,14 @@ pub fn paragraph(run: &Timeline, lang: Lang) -> Option<String> {
     as_paragraph(&Assumption::of(run), lang)
 }
 
-/// The assumptions below a figure's last caption. A late directory report would only delay a loss that the figure shows.
+/// The assumptions below a figure's last caption. The producer's buffer and metadata decide how writes fail during an outage,
+/// but not whether they do. A late directory report would only delay a loss that the figure shows.
 #[must_use]
 pub fn below_caption(run: &Timeline, lang: Lang) -> Option<String> {
     let mut assumptions = Assumption::of(run);
+    assumptions.retain(|assumption| {
+        !matches!(assumption, Assumption::LargeBuffers | Assumption::Rebootstrap)
+    });
     if !run.last().lost_records().is_empty() {
         assumptions.retain(|assumption| !matches!(assumption, Assumption::DirectoryReport(_)));
     }

@@ -128,7 +128,7 @@ export interface Assessment {
   /** In English: every harm, and what an outage that has not ended waits for. */
   summary: string;
   /** The measures that apply to the run, by key. */
-  measures: Record<string, { value: number; unit: "records" | "bytes" | "bytes/s" | "ms" | "copies" | "partitions" | "boolean" } | undefined>;
+  measures: Record<string, { value: number; unit: "records" | "bytes" | "bytes/s" | "ms" | "copies" | "partitions" | "keys" | "boolean" } | undefined>;
 }
 
 /** The counts of an `Outcome` in bytes, and what the run used. */
@@ -148,6 +148,25 @@ export interface ByteOutcome {
   replicatedBetweenRacks: number;
   withFewerCopiesMs: number;
   endsWithFewerCopies: boolean;
+  /** Only if the producers did not keep their rate. Rates are in bytes per second. */
+  slowed?: { expired: number; neverSent: number; achievedRate: number; offeredRate: number; timeMs: number };
+  /** Only if the traffic is given in records of this size. */
+  recordSize?: number;
+}
+
+/** What the application could not write because `send()` blocked. */
+export interface BlockedWrites {
+  /** The cause of the first block. */
+  cause: "outage" | "slow-replica" | "no-metadata";
+  /** For how long writes had waited by then. */
+  afterMs: number;
+  timeMs: number;
+  /** In bytes. */
+  neverSent: number;
+  /** How many writes reached `max.block.ms`. */
+  timeouts: number;
+  /** Only if the traffic is given in records of this size. */
+  recordSize?: number;
 }
 
 /** What the clients did in the target. The times cover the whole run, in the cluster that they used. */
@@ -198,6 +217,10 @@ export interface Outcome {
   mirror?: MirrorOutcome;
   /** Only in a run with sizes, whose records stand for different numbers of bytes. */
   bytes?: ByteOutcome;
+  /** Only if `send()` has blocked. */
+  blocked?: BlockedWrites;
+  /** The groups' counts in bytes, in a run with sizes. `lagRecords` is the lag in Kafka's records. */
+  groupBytes?: { unprocessed: number; skipped: number; reprocessed: number; lag: number; lagRecords: number };
   /** Includes those that were lost afterwards. */
   acknowledged: number;
   lost: number;
