@@ -49,12 +49,25 @@ impl Section {
 /// The playground's failures under two releases, and the rules that differ. Both versions are releases.
 #[must_use]
 pub fn upgrade(from: KafkaVersion, to: KafkaVersion, settings: &Settings, lang: Lang) -> Answer {
+    upgrade_with_progress(from, to, settings, lang, &mut |_, _| {})
+}
+
+/// As [`upgrade`]. Before each failure, `on_progress` gets how many of how many failures are done.
+#[doc(hidden)]
+pub fn upgrade_with_progress(
+    from: KafkaVersion,
+    to: KafkaVersion,
+    settings: &Settings,
+    lang: Lang,
+    on_progress: &mut dyn FnMut(usize, usize),
+) -> Answer {
     let (steps, settings) = (path::steps(from, to), settings.without_version());
     let [mut more_loss, mut less_loss, mut availability] = <[Section; 3]>::default();
     let (mut same_loss, mut not_compared, mut differing) = (Vec::new(), Vec::new(), 0);
     let failures = || Failure::COMPARED.iter().chain(Failure::OTHERS);
     let mut stages = Stages::of(from, to);
-    for failure in failures() {
+    for (done, failure) in failures().enumerate() {
+        on_progress(done, failures().count());
         let scenario = failure.scenario();
         let trial = Trial { scenario: &scenario, settings, from };
         let (Some(before), Some(after)) = (trial.play(from), trial.play(to)) else { continue };

@@ -9,6 +9,7 @@ messages! {
     failed(source, line, reason) = CliFailed;
     expectations(held, failed, unreached, others) = CliExpectations;
     end(time, digest) = CliEnd;
+    progress(done, count) = CliProgress;
 
     // A search
     question() = CliQuestion;

@@ -1,5 +1,7 @@
 //! Every failure of the playground under some settings, beside replication factor 3, minimum 2 and `acks=all`.
 
+use std::cell::RefCell;
+
 use highwater_answers::assessment::Assessment;
 use highwater_phrase::Lang;
 use highwater_playground::comparison::{FailureResult, FailureResults, FailureScenario, baseline};
@@ -73,15 +75,26 @@ impl Run {
     }
 }
 
-/// Plays [`FailureResults::scenarios`] under the settings and under the baseline.
+/// Plays [`FailureResults::scenarios`] under the settings and under the baseline. Before each run, `on_progress` gets how
+/// many of how many runs are done.
 ///
 /// # Errors
 /// If the settings describe no valid cluster.
 pub fn compare<'a>(
     scenarios: &'a [FailureScenario],
     settings: &Settings,
+    on_progress: &mut dyn FnMut(usize, usize),
 ) -> Result<FailureResults<'a>, String> {
-    FailureResults::new(scenarios, *settings, baseline(settings), FailureScenario::play)
+    let reference = baseline(settings);
+    let count = if reference == *settings { scenarios.len() } else { 2 * scenarios.len() };
+    let progress = RefCell::new((0, on_progress));
+    let play = |failure: &FailureScenario, settings: &Settings| {
+        let (done, on_progress) = &mut *progress.borrow_mut();
+        on_progress(*done, count);
+        *done += 1;
+        failure.play(settings)
+    };
+    FailureResults::new(scenarios, *settings, reference, play)
         .ok_or_else(|| format!("no cluster can be started with `{}`", settings.write()))
 }
 
@@ -90,12 +103,23 @@ pub fn compare<'a>(
 /// # Errors
 /// As [`compare`].
 pub fn json(settings: &Settings) -> Result<String, String> {
+    json_with_progress(settings, &mut |_, _| {})
+}
+
+/// As [`json`], with the `on_progress` of [`compare`].
+///
+/// # Errors
+/// As [`compare`].
+pub fn json_with_progress(
+    settings: &Settings,
+    on_progress: &mut dyn FnMut(usize, usize),
+) -> Result<String, String> {
     let released = |name| RELEASED_ROWS.iter().position(|(known, _)| *known == name);
     let replacement = |name| RELEASED_ROWS[released(name)?].1;
     let replaced = Failure::all().filter(|it| replacement(it.name).is_some());
     let mut scenarios = FailureResults::scenarios(None);
     scenarios.extend(replaced.map(|it| FailureScenario::new(it, None)));
-    let mut comparison = compare(&scenarios, settings)?;
+    let mut comparison = compare(&scenarios, settings, on_progress)?;
     let mut rows = comparison.rows.clone();
     // Release `e6668579` has the other replacements after those rows, and they keep their places too.
     let is_later = |name| name == "crash-before-copy";

@@ -25,6 +25,8 @@ pub use compat::{play, sweep};
 pub use json::pretty;
 #[doc(hidden)]
 pub use json::storyboard::compare_json;
+#[doc(hidden)]
+pub use sweep::sweep_with_progress;
 pub use sweep::{SweepReport, SweepRow, sweep_positions};
 
 /// Runs a scenario. Changing only the version leaves the script as strict as under its own.

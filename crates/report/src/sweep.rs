@@ -46,9 +46,20 @@ pub fn sweep_positions<'a>(
     scenario: &'a Rc<Scenario>,
     base: &Settings,
 ) -> Result<SweepReport<'a>, ConfigError> {
+    sweep_with_progress(scenario, base, &mut |_, _| {})
+}
+
+/// As [`sweep_positions`]. Before each position, `on_progress` gets how many of how many positions are done.
+#[doc(hidden)]
+pub fn sweep_with_progress<'a>(
+    scenario: &'a Rc<Scenario>,
+    base: &Settings,
+    on_progress: &mut dyn FnMut(usize, usize),
+) -> Result<SweepReport<'a>, ConfigError> {
     let mut positions = Vec::new();
     let mut previous: Option<Timeline> = None;
     for at in Position::all() {
+        on_progress(positions.len(), Position::all().count());
         let settings = at.apply(scenario, base);
         let run = match previous {
             Some(run) if run.is_same_with_unclean_election(&settings) => run,

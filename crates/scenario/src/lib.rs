@@ -34,7 +34,8 @@ mod long_run;
 pub mod model;
 #[doc(hidden)]
 pub mod moment_edit;
-mod near;
+#[doc(hidden)]
+pub mod near;
 pub mod notes;
 pub mod outcome;
 #[doc(hidden)]

@@ -61,13 +61,10 @@ pub(crate) fn synonym<'a>(
 
 /// The candidate that differs least from what was written, if it differs little enough: by two
 /// letters, or by one where the word is too short for that.
-pub(crate) fn nearest<'a>(
-    written: &str,
-    candidates: impl Iterator<Item = &'a str>,
-) -> Option<String> {
+pub fn nearest<'a>(written: &str, candidates: impl Iterator<Item = &'a str>) -> Option<String> {
     // Every word of the language is ASCII; the tables of other scripts' capitals are large.
     let written = written.to_ascii_lowercase();
-    let most = if written.chars().count() <= 3 { 1 } else { 2 };
+    let most = allowed_edits(&written);
     candidates
         .filter_map(|candidate| {
             let distance = distance(&written, &candidate.to_ascii_lowercase(), most)?;
@@ -75,6 +72,38 @@ pub(crate) fn nearest<'a>(
         })
         .min_by_key(|(distance, _)| *distance)
         .map(|(_, candidate)| candidate.to_owned())
+}
+
+/// Up to three candidates that were probably meant, best first: those that differ by few letters, those that contain what was written, and
+/// those that share most of its letter pairs. Case and the signs between words don't count.
+pub fn similar<'a>(written: &str, candidates: impl IntoIterator<Item = &'a str>) -> Vec<&'a str> {
+    let plain = |name: &str| name.to_ascii_lowercase().replace(['-', '_', '.', ' '], "");
+    let written = plain(written);
+    let mut ranked = Vec::new();
+    for candidate in candidates {
+        let name = plain(candidate);
+        if name == written {
+            return vec![candidate];
+        }
+        let edits = strsim::damerau_levenshtein(&written, &name);
+        let rank = if written.len() >= 2 && edits <= allowed_edits(&written) {
+            0
+        } else if written.len() >= 3 && name.contains(&written) {
+            1
+        } else if strsim::sorensen_dice(&written, &name) >= 0.6 {
+            2
+        } else {
+            continue;
+        };
+        ranked.push((rank, edits, candidate));
+    }
+    ranked.sort_unstable();
+    ranked.dedup();
+    ranked.into_iter().take(3).map(|(.., candidate)| candidate).collect()
+}
+
+fn allowed_edits(written: &str) -> usize {
+    if written.chars().count() <= 3 { 1 } else { 2 }
 }
 
 /// How many letters must be put in, taken out or changed, if it is at most `most`.

@@ -1,6 +1,7 @@
 //! Which faults the incidents are made of.
 
 use highwater_phrase::{Lang, tradeoffs as words};
+use highwater_scenario::near;
 use serde::{Deserialize, Serialize};
 
 use super::BROKERS;
@@ -100,7 +101,11 @@ impl Mix {
         for (name, weight) in weights {
             let Some(fault) = Fault::ALL.into_iter().find(|fault| fault.name() == name) else {
                 let names = Fault::ALL.map(Fault::name).join(", ");
-                return Err(format!("unknown fault `{name}`; expected {names}"));
+                let nearest = near::nearest(name, Fault::ALL.into_iter().map(Fault::name));
+                let tip = nearest
+                    .map(|nearest| format!("; did you mean `{nearest}`?"))
+                    .unwrap_or_default();
+                return Err(format!("unknown fault `{name}`; expected {names}{tip}"));
             };
             if weight > WEIGHT_MAX {
                 return Err(format!("the weight of `{name}` must be from 0 to {WEIGHT_MAX}"));
