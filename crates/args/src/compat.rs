@@ -1,7 +1,8 @@
-//! The released groups of flags. Their fields are public, so they can't grow.
+//! The released completion script and groups of flags. The groups' fields are public, so they can't grow.
 #![expect(deprecated, reason = "kept for released callers")]
 
-use clap::Args;
+use clap::{Args, Parser};
+use clap_complete::Shell;
 use highwater_protocol::control::UncleanElection;
 use highwater_protocol::produce::Acks;
 use highwater_scenario::Overrides;
@@ -99,4 +100,15 @@ fn acks() -> NameParser<Acks> {
         "-1" => Some(Acks::All),
         _ => ALL.into_iter().find(|acks| acks.name() == name),
     })
+}
+
+/// The program's completion script for a shell.
+#[deprecated(note = "its script knows no scenarios or releases")]
+#[must_use]
+pub fn completions<P: Parser>(shell: Shell) -> String {
+    let mut command = P::command();
+    let name = command.get_name().to_owned();
+    let mut script = Vec::new();
+    clap_complete::generate(shell, &mut command, name, &mut script);
+    String::from_utf8_lossy(&script).into_owned()
 }

@@ -8,6 +8,8 @@ use clap::{Arg, ArgMatches, Args, Command, Error, FromArgMatches};
 use highwater_scenario::Settings;
 use highwater_scenario::settings::{Kind, Row, Scope, Setting};
 
+use crate::versions;
+
 /// The flags of the statements whose bits are set in `SCOPES`, so that a command takes only those it uses.
 #[derive(Clone, Copy, Debug, Default)]
 pub struct Flags<const SCOPES: u8>(pub Settings);
@@ -70,7 +72,8 @@ impl<const SCOPES: u8> Args for Flags<SCOPES> {
         command.args(Self::all().into_iter().map(|(flag, setting)| {
             let row = setting.row();
             let help = row.help_keys().iter().find_map(|key| REFERENCE.get(key)).cloned();
-            argument(flag, row).help(help.unwrap_or_default()).help_heading("Settings")
+            let heading = if setting.is_of_version() { "Kafka version" } else { "Settings" };
+            argument(flag, row).help(help.unwrap_or_default()).help_heading(heading)
         }))
     }
 
@@ -104,14 +107,7 @@ fn argument(flag: &'static str, row: &'static Row) -> Arg {
                 .ok_or_else(|| format!("expected a number from {least} to {most}"))
         }),
         Kind::Release => argument.value_name("RELEASE").value_parser(move |text: &str| {
-            let releases = row.kind.words();
-            row.read_word(text).ok_or_else(|| {
-                format!(
-                    "expected a release from {} to {}",
-                    releases[0],
-                    releases[releases.len() - 1]
-                )
-            })
+            row.read_word(text).ok_or_else(|| versions::not_a_release(text))
         }),
         Kind::Boolean => argument.value_name("BOOL").value_parser(words(row)),
         _ => argument.value_name("VALUE").allow_negative_numbers(true).value_parser(words(row)),

@@ -13,11 +13,11 @@ use crate::source;
 
 #[derive(Args)]
 pub(crate) struct ScenarioArgs {
-    /// A library scenario (see `highwater list`) or a .hw file
+    /// A library scenario (see `highwater list`), a .hw file, or - for stdin
     #[arg(value_name = "SCENARIO")]
     pub(crate) source: String,
     /// Replication rules; by default the scenario's
-    #[arg(long, value_parser = generation())]
+    #[arg(long, value_parser = generation(), help_heading = "Kafka version")]
     pub(crate) generation: Option<Generation>,
     /// The cluster of a mirrored pair to describe [default: source]
     #[arg(long, value_parser = NameParser::new(Site::ALL.map(Site::name), |name| Site::ALL.into_iter().find(|it| it.name() == name)))]
@@ -44,7 +44,7 @@ impl ScenarioArgs {
 #[derive(Args)]
 pub(crate) struct LangArgs {
     /// Output language; by default from LC_ALL, LC_MESSAGES or LANG
-    #[arg(long, value_parser = NameParser::new(Lang::ALL.map(Lang::tag), Lang::by_tag))]
+    #[arg(long, value_parser = NameParser::new(Lang::ALL.map(Lang::tag), Lang::by_tag), help_heading = "Output")]
     lang: Option<Lang>,
 }
 

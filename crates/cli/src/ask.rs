@@ -1,11 +1,17 @@
 //! `highwater why`, `record`, `inspect`, `danger`, `windows`: a question about a moment of a
 //! run, answered as text.
 
+use highwater_answers::question::QuestionError;
 use highwater_answers::{Moment, Question, plain, session};
 use highwater_protocol::node_ids::NodeIds;
 
 use crate::args::{LangArgs, ScenarioArgs, TimeArgs, number};
 use crate::outcome::CommandResult;
+use crate::suggest;
+
+pub(crate) const WINDOWS_EXAMPLES: &str = "\
+Examples:
+  highwater windows two-crashes --acks 1";
 
 #[derive(clap::Args)]
 pub(crate) struct QueryArgs {
@@ -15,6 +21,10 @@ pub(crate) struct QueryArgs {
     pub(crate) lang: LangArgs,
 }
 
+pub(crate) const DANGER_EXAMPLES: &str = "\
+Examples:
+  highwater danger two-crashes --at 1s";
+
 #[derive(clap::Args)]
 pub(crate) struct MomentArgs {
     #[command(flatten)]
@@ -23,8 +33,14 @@ pub(crate) struct MomentArgs {
     pub(crate) time: TimeArgs,
 }
 
+const WHY_EXAMPLES: &str = "\
+Examples:
+  highwater why kip101-loss --event 14
+  highwater why kip101-loss --mark hw-1-0 --at 20ms";
+
 #[derive(clap::Args)]
 #[command(group = clap::ArgGroup::new("subject").required(true))]
+#[command(after_help = WHY_EXAMPLES)]
 pub(crate) struct WhyArgs {
     #[command(flatten)]
     moment: MomentArgs,
@@ -36,7 +52,13 @@ pub(crate) struct WhyArgs {
     mark: Option<String>,
 }
 
+const RECORD_EXAMPLES: &str = "\
+Examples:
+  highwater record kip101-loss
+  highwater record kip101-loss m2";
+
 #[derive(clap::Args)]
+#[command(after_help = RECORD_EXAMPLES)]
 pub(crate) struct RecordArgs {
     #[command(flatten)]
     moment: MomentArgs,
@@ -44,7 +66,13 @@ pub(crate) struct RecordArgs {
     name: Option<String>,
 }
 
+const INSPECT_EXAMPLES: &str = "\
+Examples:
+  highwater inspect kip101-loss broker-1 --at 5s
+  highwater inspect kip101-loss cache-1-0 --kafka 0.11";
+
 #[derive(clap::Args)]
+#[command(after_help = INSPECT_EXAMPLES)]
 pub(crate) struct InspectArgs {
     #[command(flatten)]
     moment: MomentArgs,
@@ -76,8 +104,13 @@ pub(crate) fn windows(args: &QueryArgs) -> Result<CommandResult, CommandResult> 
 
 pub(crate) fn parse_question(verb: &str, subject: &str) -> Result<Question, CommandResult> {
     // After a verb, a mark is looked up when the question is answered.
-    Question::parse(&format!("{verb} {subject}"), &NodeIds::default())
-        .map_err(|error| CommandResult::bad_input(error.to_string()))
+    Question::parse(&format!("{verb} {subject}"), &NodeIds::default()).map_err(|error| {
+        let nearest = match &error {
+            QuestionError::Setting(part) => suggest::column_part(part),
+            _ => None,
+        };
+        CommandResult::bad_input(format!("{error}{}", suggest::did_you_mean(nearest.as_slice())))
+    })
 }
 
 impl MomentArgs {
@@ -110,7 +143,9 @@ fn what(question: &Question) -> String {
     match question {
         Question::WhyEvent(number) => format!("event {number}"),
         Question::Record(name) => format!("record `{name}`"),
-        Question::Why(mark) | Question::Inspect(mark) => format!("`{mark}`"),
+        Question::Why(mark) | Question::Inspect(mark) => {
+            format!("`{mark}`{}", suggest::did_you_mean(suggest::mark(mark).as_slice()))
+        }
         _ => "answer".to_owned(),
     }
 }

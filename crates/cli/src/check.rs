@@ -13,15 +13,21 @@ use highwater_scenario::model::Scenario;
 use highwater_scenario::{Held, Timeline};
 
 use crate::outcome::{CommandResult, Exit};
-use crate::source;
+use crate::{progress, source};
+
+const EXAMPLES: &str = "\
+Examples:
+  highwater check my.hw
+  highwater check kip101-loss two-crashes --generation all";
 
 #[derive(clap::Args)]
+#[command(after_help = EXAMPLES)]
 pub(crate) struct CheckArgs {
-    /// Library scenarios or .hw files
+    /// Library scenarios, .hw files, or - for stdin
     #[arg(value_name = "SCENARIO", required = true)]
     sources: Vec<String>,
     /// Replication rules; by default the scenario's
-    #[arg(long, value_parser = generations())]
+    #[arg(long, value_parser = generations(), help_heading = "Kafka version")]
     generation: Option<Generations>,
     #[command(flatten)]
     settings: SettingFlags,
@@ -30,7 +36,9 @@ pub(crate) struct CheckArgs {
 pub(crate) fn check(args: &CheckArgs) -> Result<CommandResult, CommandResult> {
     let settings = args.settings.checked().map_err(CommandResult::bad_input)?;
     let mut outcome = CommandResult::fine(String::new());
-    for name in &args.sources {
+    let mut on_progress = progress::counter(Lang::En);
+    for (done, name) in args.sources.iter().enumerate() {
+        on_progress(done, args.sources.len());
         if let Err(error) = check_one(name, args.generation, settings, &mut outcome) {
             outcome.errors.push_str(&error.errors);
             outcome.exit = outcome.exit.max(error.exit);
@@ -45,8 +53,7 @@ fn check_one(
     settings: Settings,
     outcome: &mut CommandResult,
 ) -> Result<(), CommandResult> {
-    let text = source::read(name)?;
-    let scenario = source::parse(name, &text)?;
+    let (scenario, text) = source::load_with_text(name)?;
     source::kafka(&scenario, &settings)?;
     let figure = Figure::new(Rc::clone(&scenario), settings.without_defaults(&scenario));
     for warning in figure.warnings(&text, scenario.controls(), Lang::En) {

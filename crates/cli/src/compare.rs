@@ -9,19 +9,26 @@ use highwater_storyboard::{Remark, Storyboard};
 
 use crate::ask::{MomentArgs, parse_question};
 use crate::outcome::CommandResult;
-use crate::{report, source};
+use crate::{progress, report, source};
+
+const EXAMPLES: &str = "\
+Examples:
+  highwater compare kip101-loss 0.10,0.11,4.4
+  highwater compare two-crashes 'rf=2|rf=3&min=2'";
 
 #[derive(clap::Args)]
+#[command(after_help = EXAMPLES)]
 pub(crate) struct CompareArgs {
     #[command(flatten)]
     moment: MomentArgs,
     /// Versions (`3.6-zookeeper,4.4`, `hw,elr`) or settings (`kafka=3.6|kafka=4.4&min=2`)
+    #[arg(value_name = "COLUMNS")]
     columns: Option<String>,
     /// Print every difference between the states, as --at does
-    #[arg(long)]
+    #[arg(long, help_heading = "Output")]
     all: bool,
     /// Print the assessments, moments and causes as JSON
-    #[arg(long, conflicts_with_all = ["all", "at"])]
+    #[arg(long, conflicts_with_all = ["all", "at"], help_heading = "Output")]
     json: bool,
 }
 
@@ -37,7 +44,13 @@ pub(crate) fn compare(args: &CompareArgs) -> Result<CommandResult, CommandResult
     if columns.is_empty() {
         columns = vec![Settings::NONE, Settings::NONE.with_kafka(furthest(own.last().kafka()))];
     }
-    let runs = columns.iter().map(|column| source::play(own.model(), column.over(own.settings())));
+    let lang = args.moment.query.lang.get();
+    // Every column is played, and every column after the first is then compared with the first.
+    let (mut on_progress, steps) = (progress::counter(lang), 2 * columns.len() - 1);
+    let runs = columns.iter().enumerate().map(|(done, column)| {
+        on_progress(done, steps);
+        source::play(own.model(), column.over(own.settings()))
+    });
     let mut runs = match runs.collect::<Result<Vec<_>, _>>() {
         Ok(runs) => runs,
         Err(error) if args.json => return Err(error),
@@ -45,12 +58,13 @@ pub(crate) fn compare(args: &CompareArgs) -> Result<CommandResult, CommandResult
         Err(_) => return args.moment.ask(&question),
     };
     let first = runs.remove(0);
-    let others =
-        Vec::from_iter(runs.into_iter().map(|run| Storyboard::new(run, Some(*first.settings()))));
+    let others = Vec::from_iter(runs.into_iter().zip(columns.len()..).map(|(run, done)| {
+        on_progress(done, steps);
+        Storyboard::new(run, Some(*first.settings()))
+    }));
     if args.json {
         return Ok(CommandResult::fine(report::compare_json(&first, &others)));
     }
-    let lang = args.moment.query.lang.get();
     let names =
         columns.iter().map(|column| column_name(own.model(), &column.over(own.settings()), lang));
     let paragraphs = [summary(&first, lang)]

@@ -11,14 +11,20 @@ use highwater_scenario::{FrameCause, Timeline};
 use crate::args::{ScenarioArgs, TimeArgs};
 use crate::outcome::CommandResult;
 
+const EXAMPLES: &str = "\
+Examples:
+  highwater describe two-crashes
+  highwater describe two-crashes --at 10s --show topics";
+
 #[derive(clap::Args)]
+#[command(after_help = EXAMPLES)]
 pub(crate) struct DescribeArgs {
     #[command(flatten)]
     scenario: ScenarioArgs,
     #[command(flatten)]
     time: TimeArgs,
     /// Print only one tool's output, or the files of every log directory
-    #[arg(long, value_name = "WHAT")]
+    #[arg(long, value_name = "WHAT", help_heading = "Output")]
     show: Option<Show>,
 }
 

@@ -14,19 +14,26 @@ use highwater_storyboard::label::{CellLabel, class_title};
 
 use crate::args::LangArgs;
 use crate::outcome::CommandResult;
+use crate::progress;
 use crate::table::{Align, table};
 
+const EXAMPLES: &str = "\
+Examples:
+  highwater failures --acks 1
+  highwater failures --kafka 3.6 --rf 2 --min-isr 1";
+
 #[derive(clap::Args)]
+#[command(after_help = EXAMPLES)]
 pub(crate) struct FailuresArgs {
     /// Replication rules; by default the latest
-    #[arg(long, value_parser = generation())]
+    #[arg(long, value_parser = generation(), help_heading = "Kafka version")]
     generation: Option<Generation>,
     #[command(flatten)]
     settings: SettingFlags,
     #[command(flatten)]
     lang: LangArgs,
     /// Print JSON
-    #[arg(long)]
+    #[arg(long, help_heading = "Output")]
     json: bool,
 }
 
@@ -34,14 +41,18 @@ pub(crate) fn failures(args: &FailuresArgs) -> Result<CommandResult, CommandResu
     let settings = args.settings.checked().map_err(CommandResult::bad_input)?;
     let settings = settings.with_generation(args.generation);
     crate::source::kafka(&Failure::NONE.scenario(), &settings)?;
-    let text =
-        if args.json { comparison::json(&settings) } else { text(&settings, args.lang.get()) };
+    let lang = args.lang.get();
+    let text = if args.json {
+        comparison::json_with_progress(&settings, &mut progress::counter(lang))
+    } else {
+        text(&settings, lang)
+    };
     text.map(CommandResult::fine).map_err(CommandResult::bad_input)
 }
 
 fn text(settings: &Settings, lang: Lang) -> Result<String, String> {
     let scenarios = FailureResults::scenarios(None);
-    let comparison = comparison::compare(&scenarios, settings)?;
+    let comparison = comparison::compare(&scenarios, settings, &mut progress::counter(lang))?;
     let label = |cell: &Assessment, other: &Assessment| {
         let CellLabel { headline, details, .. } = CellLabel::beside(cell, other, lang);
         [vec![headline], details].concat().join(", ")

@@ -1,27 +1,60 @@
 //! `highwater list`.
 
+use highwater_phrase::Lang;
 use highwater_scenario::model::Scenario;
+use highwater_scenario::near::similar;
 use highwater_scenario::{Text, library};
 use serde::Serialize;
 
+use crate::args::LangArgs;
 use crate::outcome::CommandResult;
 use crate::report::pretty;
+use crate::suggest::did_you_mean;
+use crate::table::{Align, table};
+use crate::trace::in_language;
+
+const EXAMPLES: &str = "\
+Examples:
+  highwater list
+  highwater list unclean election
+  highwater list --lang ko";
 
 #[derive(clap::Args)]
+#[command(after_help = EXAMPLES)]
 pub(crate) struct ListArgs {
-    /// Print JSON
-    #[arg(long)]
+    /// List only the scenarios whose name, title or description has all of these words
+    #[arg(value_name = "WORD")]
+    words: Vec<String>,
+    #[command(flatten)]
+    lang: LangArgs,
+    /// Print JSON, with both languages
+    #[arg(long, help_heading = "Output")]
     json: bool,
 }
 
 pub(crate) fn list(args: &ListArgs) -> CommandResult {
-    let scenarios: Vec<Scenario> = library::slugs().filter_map(library::scenario).collect();
-    CommandResult::fine(if args.json {
+    let mut scenarios: Vec<Scenario> = library::slugs().filter_map(library::scenario).collect();
+    scenarios.retain(|scenario| has_words(scenario, &args.words));
+    let mut outcome = CommandResult::fine(if args.json {
         pretty(&scenarios.iter().map(entry).collect::<Vec<_>>())
     } else {
-        let longest = scenarios.iter().map(|scenario| scenario.slug().len()).max();
-        scenarios.iter().map(|scenario| line(scenario, longest.unwrap_or(0) + 2)).collect()
-    })
+        let lang = args.lang.get();
+        table(&Vec::from_iter(scenarios.iter().map(|scenario| row(scenario, lang))), Align::Left)
+    });
+    if scenarios.is_empty() {
+        let words = args.words.join(" ");
+        let nearest = did_you_mean(&similar(&words, library::slugs()));
+        outcome.errors = format!("no scenario matches `{words}`{nearest}\n");
+    }
+    outcome
+}
+
+/// Kafka's terms are often English in a Korean text, so both languages are searched.
+fn has_words(scenario: &Scenario, words: &[String]) -> bool {
+    let (title, about) = (scenario.title(), scenario.about());
+    let texts = [scenario.slug(), title.english(), title.korean(), about.english(), about.korean()];
+    let text = texts.join("\n").to_lowercase();
+    words.iter().all(|word| text.contains(&word.to_lowercase()))
 }
 
 #[derive(Serialize)]
@@ -51,8 +84,7 @@ fn text(text: &Text) -> Translations<'_> {
     Translations { ko: text.korean(), en: text.english() }
 }
 
-fn line(scenario: &Scenario, width: usize) -> String {
-    let (slug, generation) = (scenario.slug(), scenario.generation().name());
-    let (korean, english) = (scenario.title().korean(), scenario.title().english());
-    format!("{slug:<width$}{generation:<8}{english}\n{:<1$}{korean}\n", "", width + 8)
+fn row(scenario: &Scenario, lang: Lang) -> Vec<String> {
+    let title = in_language(scenario.title(), lang);
+    vec![scenario.slug().to_owned(), scenario.generation().name().to_owned(), title]
 }

@@ -11,34 +11,57 @@ mod compare;
 mod describe;
 mod explore;
 mod failures;
+mod help;
 mod list;
 mod outcome;
+#[expect(dead_code, reason = "every command shows its progress with `ProgressLine`")]
 mod output;
+mod progress;
 mod run;
 mod snapshot;
 mod source;
 mod stress;
+mod suggest;
 mod svg;
 mod sweep;
 mod table;
 mod trace;
 mod upgrade;
+mod wrap;
 
+use std::io;
 use std::process::ExitCode;
 
-use clap::Parser;
-use highwater_args::{Shell, completions};
+use clap::{CommandFactory, Parser};
+use highwater_args::{Shell, completion};
 use highwater_report as report;
 
 use outcome::CommandResult;
 
-const EXIT_CODES: &str = "Exit codes: 0 success, 1 a check failed or a script ended early, 2 bad input, 3 unwritable output.";
+const AFTER_HELP: &str = "\
+Examples:
+  highwater list crash
+  highwater run two-crashes --rf 2
+  highwater help run
+
+Exit codes:
+  0  Success
+  1  A check failed, or a script ended early
+  2  Bad input
+  3  The output could not be written";
+
+const COMPLETIONS_HELP: &str = "\
+The script asks this program for commands, flags, scenarios and releases. Load it when the shell starts. For bash, add this line to ~/.bashrc:
+  source <(highwater completions bash)
+
+Examples:
+  highwater completions zsh";
 
 /// Simulate Kafka replication and find out what a failure loses
 #[derive(Parser)]
-#[command(name = "highwater", version, args_override_self = true, after_help = EXIT_CODES)]
+#[command(name = "highwater", version, args_override_self = true, after_help = AFTER_HELP)]
 enum Command {
-    /// List the scenarios of the library
+    /// List or search the scenarios of the library
     List(list::ListArgs),
     /// Run a scenario and report what happened
     Run(run::RunArgs),
@@ -59,8 +82,10 @@ enum Command {
     /// Compare a broker's view with the actual state of the cluster
     Inspect(ask::InspectArgs),
     /// Show what each single fault would lose at a given time
+    #[command(after_help = ask::DANGER_EXAMPLES)]
     Danger(ask::MomentArgs),
     /// Show when in a run a single fault would have lost records
+    #[command(after_help = ask::WINDOWS_EXAMPLES)]
     Windows(ask::QueryArgs),
     /// Compare runs under two to four versions or settings
     Compare(compare::CompareArgs),
@@ -68,14 +93,18 @@ enum Command {
     Upgrade(upgrade::UpgradeArgs),
     /// Draw a scenario as SVG, PNG or animated GIF
     Svg(svg::SvgArgs),
-    /// Check a real topic, or a planned change to it, against single faults
+    /// Check a real cluster before a restart or a change, and explain its logs
     Before(before::BeforeArgs),
     /// Read a running cluster into a file that `before` and the page can check
     Snapshot(snapshot::SnapshotArgs),
     /// Search for the fewest faults that violate a safety property
     Explore(explore::ExploreArgs),
     /// Print a shell completion script
-    Completions { shell: Shell },
+    #[command(after_help = COMPLETIONS_HELP)]
+    Completions {
+        /// The shell that loads the script
+        shell: Shell,
+    },
 }
 
 /// With the system's allocator, a sixth of the instructions of `before` allocate and free.
@@ -83,26 +112,22 @@ enum Command {
 static ALLOCATOR: mimalloc::MiMalloc = mimalloc::MiMalloc;
 
 fn main() -> ExitCode {
+    completion::answer_shell(Command::command);
     let arguments: Vec<String> = std::env::args_os()
         .skip(1)
         .map(|argument| argument.to_string_lossy().into_owned())
         .collect();
-    let outcome = match highwater_args::parse(&arguments) {
+    let width = wrap::width(&io::stdout());
+    let mut definition = help::with_overview(Command::command(), width);
+    let mut outcome = match highwater_args::parse_with(&mut definition, &arguments) {
         Ok(command) => execute(&command).unwrap_or_else(|error| error),
-        Err(_)
-            if let Some(name @ ("html" | "render" | "assets")) =
-                arguments.first().map(String::as_str) =>
-        {
-            CommandResult::bad_input(format!(
-                "error: `{name}` is a command of the npm package; install that, and run `npx highwater {name}`"
-            ))
-        }
         Err(error) if error.use_stderr() => {
-            CommandResult::bad_input(error.to_string().trim_end().to_owned())
+            CommandResult::bad_input(suggest::usage_error(error, &definition, &arguments))
         }
-        // Help is output like any other: failing to write it is exit code 3.
-        Err(help) => CommandResult::fine(help.to_string()),
+        // Help is output like any other: failing to write it is exit code 3. clap wraps all but the usage.
+        Err(help) => CommandResult::fine(wrap::wrap(&help.to_string(), width)),
     };
+    outcome.errors = wrap::wrap(&outcome.errors, wrap::width(&io::stderr()));
     ExitCode::from(output::write(&outcome).code())
 }
 
@@ -126,6 +151,8 @@ fn execute(command: &Command) -> Result<CommandResult, CommandResult> {
         Command::Before(args) => before::before(args),
         Command::Snapshot(args) => snapshot::snapshot(args),
         Command::Explore(args) => explore::explore(args),
-        Command::Completions { shell } => Ok(CommandResult::fine(completions::<Command>(*shell))),
+        Command::Completions { shell } => {
+            Ok(CommandResult::fine(completion::script("highwater", *shell)))
+        }
     }
 }

@@ -15,17 +15,24 @@ use crate::args::{LangArgs, ScenarioArgs};
 use crate::outcome::{CommandResult, Exit};
 use crate::{report, source, trace};
 
+const EXAMPLES: &str = "\
+Examples:
+  highwater run two-crashes
+  highwater run two-crashes --rf 2 --kafka 3.6
+  highwater run my.hw --trace";
+
 #[derive(clap::Args)]
+#[command(after_help = EXAMPLES)]
 pub(crate) struct RunArgs {
     #[command(flatten)]
     scenario: ScenarioArgs,
     #[command(flatten)]
     lang: LangArgs,
     /// Print the final state, metrics and all events as JSON
-    #[arg(long)]
+    #[arg(long, help_heading = "Output")]
     json: bool,
     /// Print numbered events between the captions
-    #[arg(long)]
+    #[arg(long, help_heading = "Output")]
     trace: bool,
 }
 

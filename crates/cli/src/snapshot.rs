@@ -17,13 +17,18 @@ use crate::outcome::CommandResult;
 /// A properties file with a long chain of certificates has a few dozen kB.
 const MAX_CONFIG_BYTES: u64 = 4 << 20;
 
+const EXAMPLES: &str = "\
+Examples:
+  highwater snapshot --bootstrap-server broker1:9092 -o cluster.json";
+
 #[derive(clap::Args)]
 #[command(mut_arg("bootstrap_server", |arg| arg.required(true)))]
+#[command(after_help = EXAMPLES)]
 pub(crate) struct SnapshotArgs {
     #[command(flatten)]
     cluster: ClusterArgs,
     /// Write to this file instead of stdout. It is replaced only by a whole snapshot
-    #[arg(short, long, value_name = "FILE")]
+    #[arg(short, long, value_name = "FILE", help_heading = "Output")]
     out: Option<PathBuf>,
     #[command(flatten)]
     lang: LangArgs,
@@ -33,10 +38,10 @@ pub(crate) struct SnapshotArgs {
 #[derive(clap::Args)]
 pub(crate) struct ClusterArgs {
     /// Read the cluster of this broker; with several, of the first that answers
-    #[arg(long, value_name = "HOST:PORT", value_delimiter = ',')]
+    #[arg(long, value_name = "HOST:PORT", value_delimiter = ',', help_heading = "Connection")]
     bootstrap_server: Vec<Address>,
     /// Kafka's client.properties, for TLS and SASL
-    #[arg(long, value_name = "FILE", requires = "bootstrap_server")]
+    #[arg(long, value_name = "FILE", requires = "bootstrap_server", help_heading = "Connection")]
     command_config: Option<PathBuf>,
 }
 
@@ -86,15 +91,15 @@ impl ClusterArgs {
         let to = format!("--bootstrap-server {server} --command-config {config}");
         [
             text::use_kafka_tools(lang),
-            format!("kafka-topics.sh {to} --describe > cluster.txt 2>&1"),
+            format!("    kafka-topics.sh {to} --describe > cluster.txt 2>&1"),
             format!(
-                "kafka-configs.sh {to} --describe --all --entity-type brokers >> cluster.txt 2>&1"
+                "    kafka-configs.sh {to} --describe --all --entity-type brokers >> cluster.txt 2>&1"
             ),
-            format!("kafka-broker-api-versions.sh {to} >> cluster.txt 2>&1"),
-            format!("# {}", text::kraft_only(lang)),
-            format!("kafka-features.sh {to} describe >> cluster.txt 2>&1"),
-            format!("kafka-metadata-quorum.sh {to} describe --replication >> cluster.txt 2>&1"),
-            "\nhighwater before --describe cluster.txt".to_owned(),
+            format!("    kafka-broker-api-versions.sh {to} >> cluster.txt 2>&1"),
+            format!("    # {}", text::kraft_only(lang)),
+            format!("    kafka-features.sh {to} describe >> cluster.txt 2>&1"),
+            format!("    kafka-metadata-quorum.sh {to} describe --replication >> cluster.txt 2>&1"),
+            "\n    highwater before --describe cluster.txt".to_owned(),
         ]
         .join("\n")
     }

@@ -16,27 +16,33 @@ use crate::output::ProgressLine;
 use crate::sweep::{POSITION_NAMES, position_cells};
 use crate::table::{Align, table};
 
+const EXAMPLES: &str = "\
+Examples:
+  highwater stress --incidents 5 --mix lost-disk=3,lag=0
+  highwater stress --seed 7 --print-incident 3";
+
 #[derive(clap::Args)]
+#[command(after_help = EXAMPLES)]
 pub(crate) struct StressArgs {
     /// The same seed gives the same incidents, here and on the page
-    #[arg(long, value_name = "N", default_value_t = Incidents::default().seed)]
+    #[arg(long, value_name = "N", default_value_t = Incidents::default().seed, help_heading = "Incidents")]
     seed: u64,
     /// How many incidents to play at each position
-    #[arg(long, value_name = "N", default_value_t = 100, value_parser = number())]
+    #[arg(long, value_name = "N", default_value_t = 100, value_parser = number(), help_heading = "Incidents")]
     incidents: u32,
     /// Weights from 0 to 10 for crash, power-cut, lost-disk, isolation, lag and maintenance; the others keep theirs
-    #[arg(long, value_name = "FAULT=WEIGHT,...", value_delimiter = ',', value_parser = weight)]
+    #[arg(long, value_name = "FAULT=WEIGHT,...", value_delimiter = ',', value_parser = weight, help_heading = "Incidents")]
     mix: Vec<(String, u8)>,
     /// The most brokers, of five, that one incident hits
-    #[arg(long, value_name = "N", default_value_t = Mix::default().max_faults())]
+    #[arg(long, value_name = "N", default_value_t = Mix::default().max_faults(), help_heading = "Incidents")]
     max_faults: u8,
     #[command(flatten)]
     load: LoadArgs,
     /// Print one incident as a scenario, and play nothing
-    #[arg(long, value_name = "NUMBER", value_parser = number(), conflicts_with = "json")]
+    #[arg(long, value_name = "NUMBER", value_parser = number(), conflicts_with = "json", help_heading = "Output")]
     print_incident: Option<u32>,
     /// Replication rules; by default the latest
-    #[arg(long, value_parser = generation())]
+    #[arg(long, value_parser = generation(), help_heading = "Kafka version")]
     generation: Option<Generation>,
     #[command(flatten)]
     version: VersionFlags,
@@ -45,23 +51,23 @@ pub(crate) struct StressArgs {
     #[command(flatten)]
     lang: LangArgs,
     /// Print JSON
-    #[arg(long)]
+    #[arg(long, help_heading = "Output")]
     json: bool,
 }
 
 #[derive(clap::Args)]
 struct LoadArgs {
     /// Play with a load: the size of the topic, such as 500GB
-    #[arg(long, value_name = "SIZE", value_parser = size)]
+    #[arg(long, value_name = "SIZE", value_parser = size, help_heading = "Load")]
     data_size: Option<u64>,
     /// The write rate of the load; by default 5MB/s
-    #[arg(long, value_name = "RATE", value_parser = rate, requires = "data_size")]
+    #[arg(long, value_name = "RATE", value_parser = rate, requires = "data_size", help_heading = "Load")]
     write_rate: Option<u64>,
     /// What one broker can send to all its followers; by default 100MB/s
-    #[arg(long, value_name = "RATE", value_parser = rate, requires = "data_size")]
+    #[arg(long, value_name = "RATE", value_parser = rate, requires = "data_size", help_heading = "Load")]
     copy_speed: Option<u64>,
     /// How many producers share the write rate; by default 20
-    #[arg(long, value_name = "N", requires = "data_size")]
+    #[arg(long, value_name = "N", requires = "data_size", help_heading = "Load")]
     #[arg(value_parser = clap::value_parser!(u32).range(1..=i64::from(Producers::COUNT_MAX)))]
     producers: Option<u32>,
 }

@@ -4,7 +4,6 @@ mod format;
 
 use std::fs;
 use std::path::Path;
-use std::time::{Duration, Instant};
 
 use highwater_args::{Generations, NameParser, SettingFlags, generations};
 use highwater_figure::{Division, Figure, Film, FilmWriter, Layout, Palette, STYLE};
@@ -14,43 +13,47 @@ use highwater_scenario::Settings;
 
 use crate::args::{LangArgs, number};
 use crate::outcome::CommandResult;
-use crate::{output, source};
+use crate::{progress, source};
 use format::Format;
 
-const PROGRESS_INTERVAL: Duration = Duration::from_secs(2);
+const EXAMPLES: &str = "\
+Examples:
+  highwater svg two-crashes --animated -o two-crashes.svg
+  highwater svg two-crashes --scene 1 --theme dark -o scene.png";
 
 #[derive(clap::Args)]
 #[command(group = clap::ArgGroup::new("scenes").required(true))]
+#[command(after_help = EXAMPLES)]
 pub(crate) struct SvgArgs {
-    /// A library scenario (see `highwater list`) or a .hw file
+    /// A library scenario (see `highwater list`), a .hw file, or - for stdin
     #[arg(value_name = "SCENARIO")]
     source: String,
     /// Draw this scene, counted from 1
-    #[arg(long, value_name = "N", value_parser = number, group = "scenes")]
+    #[arg(long, value_name = "N", value_parser = number, group = "scenes", help_heading = "What to draw")]
     moment: Option<u32>,
     /// The same, but a text without captions has a scene for each of its first events
-    #[arg(long, value_name = "N", value_parser = number, group = "scenes")]
+    #[arg(long, value_name = "N", value_parser = number, group = "scenes", help_heading = "What to draw")]
     scene: Option<u32>,
     /// Animate all scenes
-    #[arg(long, group = "scenes")]
+    #[arg(long, group = "scenes", help_heading = "What to draw")]
     animated: bool,
     /// Draw two runs: the scenario's own beside that under the settings' flags, or else both sides of its contrast
-    #[arg(long)]
+    #[arg(long, help_heading = "What to draw")]
     both: bool,
     /// Lay the picture out for a phone: 360 pixels wide instead of 768
-    #[arg(long)]
+    #[arg(long, help_heading = "Output")]
     narrow: bool,
     /// Color scheme; in a PNG or GIF, auto is light
-    #[arg(long, default_value = "auto", value_parser = theme())]
+    #[arg(long, default_value = "auto", value_parser = theme(), help_heading = "Output")]
     theme: Palette,
     /// Write to this file instead of standard output: .svg, .png (one scene) or .gif (animated)
-    #[arg(short, long, value_name = "FILE", allow_hyphen_values = true)]
+    #[arg(short, long, value_name = "FILE", allow_hyphen_values = true, help_heading = "Output")]
     output: Option<String>,
     /// Enlarge a PNG or GIF by a factor from 1 to 4 [default: 2, but 1 for a wide GIF]
-    #[arg(long, value_name = "N", value_parser = clap::value_parser!(u8).range(1..=4))]
+    #[arg(long, value_name = "N", value_parser = clap::value_parser!(u8).range(1..=4), help_heading = "Output")]
     scale: Option<u8>,
     /// Replication rules; by default, and with `all`, the scenario's
-    #[arg(long, value_parser = generations())]
+    #[arg(long, value_parser = generations(), help_heading = "Kafka version")]
     generation: Option<Generations>,
     #[command(flatten)]
     lang: LangArgs,
@@ -106,8 +109,9 @@ pub(crate) fn svg(args: &SvgArgs) -> Result<CommandResult, CommandResult> {
                     args.source
                 ))
             })?;
+            let mut on_progress = progress::counter(film.lang);
             rasterizer(if args.narrow { 2 } else { 1 })
-                .gif(&frames, progress(path, frames.len()))
+                .gif(&frames, |done| on_progress(done, frames.len()))
                 .map_err(not_drawn)?
         }
     };
@@ -123,17 +127,6 @@ fn versions(figure: &Figure, lang: Lang) -> String {
     );
     lines.dedup();
     lines.concat()
-}
-
-/// Reports finished frames at intervals, so that a short render reports none.
-fn progress(path: &str, total: usize) -> impl FnMut(usize) {
-    let mut reported = Instant::now();
-    move |done| {
-        if reported.elapsed() >= PROGRESS_INTERVAL {
-            output::progress(&format!("{path}: frame {done} of {total}"));
-            reported = Instant::now();
-        }
-    }
 }
 
 fn figure(args: &SvgArgs) -> Result<Figure, CommandResult> {

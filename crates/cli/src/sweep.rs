@@ -12,15 +12,21 @@ use highwater_scenario::sweep::Position;
 use crate::args::LangArgs;
 use crate::outcome::{CommandResult, Exit};
 use crate::table::Align;
-use crate::{report, source};
+use crate::{progress, report, source};
+
+const EXAMPLES: &str = "\
+Examples:
+  highwater sweep wait-or-lose
+  highwater sweep my.hw --acks 1 --json";
 
 #[derive(clap::Args)]
+#[command(after_help = EXAMPLES)]
 pub(crate) struct SweepArgs {
-    /// A library scenario (see `highwater list`) or a .hw file
+    /// A library scenario (see `highwater list`), a .hw file, or - for stdin
     #[arg(value_name = "SCENARIO")]
     source: String,
     /// Replication rules; by default the scenario's
-    #[arg(long, value_parser = generation())]
+    #[arg(long, value_parser = generation(), help_heading = "Kafka version")]
     generation: Option<Generation>,
     #[command(flatten)]
     version: VersionFlags,
@@ -31,7 +37,7 @@ pub(crate) struct SweepArgs {
     #[command(flatten)]
     lang: LangArgs,
     /// Print JSON
-    #[arg(long)]
+    #[arg(long, help_heading = "Output")]
     json: bool,
 }
 
@@ -44,8 +50,9 @@ pub(crate) fn sweep(args: &SweepArgs) -> Result<CommandResult, CommandResult> {
         .with_generation(args.generation);
     let scenario = source::load(&args.source)?;
     let kafka = source::kafka(&scenario, base)?;
-    let sweep = report::sweep_positions(&scenario, base)
-        .map_err(|error| CommandResult::bad_input(format!("{}: {error}", scenario.slug())))?;
+    let sweep =
+        report::sweep_with_progress(&scenario, base, &mut progress::counter(args.lang.get()))
+            .map_err(|error| CommandResult::bad_input(format!("{}: {error}", scenario.slug())))?;
     let positions = &sweep.positions;
     let ended_early = positions.iter().any(|row| row.outcome.completion == Completion::EndedEarly);
     let text = if args.json {

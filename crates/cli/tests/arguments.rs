@@ -1,6 +1,7 @@
-//! Help, suggestions, completions and the accepted spellings of arguments.
+//! Help, suggestions and the accepted spellings of arguments.
 
 use crate::binary::{code, file, highwater};
+use crate::help::all_helps;
 
 fn output(call: &str, exit: i32) -> String {
     let output = highwater(&call.split(' ').collect::<Vec<_>>());
@@ -11,31 +12,18 @@ fn output(call: &str, exit: i32) -> String {
 #[test]
 fn every_command_has_its_own_help_and_every_flag_is_documented() {
     let manual = include_str!("../../../docs/cli.md");
-    let overview = output("--help", 0);
-    let rows = overview.lines().skip_while(|line| *line != "Commands:").skip(1);
-    let commands: Vec<_> = rows
-        .map_while(|row| row.split_whitespace().next())
-        .filter(|name| *name != "help")
-        .collect();
-    assert!(commands.contains(&"explore"), "{overview}");
-    for command in commands {
-        let help = output(&format!("{command} --help"), 0);
+    for (path, help) in all_helps().into_iter().skip(1) {
+        let command = path.join(" ");
         assert!(help.contains(&format!("Usage: highwater {command} ")), "{help}");
         assert!(manual.contains(&format!("`{command}")), "{command}");
-        let first_words = help.lines().filter_map(|line| line.split_whitespace().next());
+        // A wrapped description is indented further than a flag.
+        let rows = help.lines().filter(|line| !line.starts_with("       "));
+        let first_words = rows.filter_map(|line| line.split_whitespace().next());
         for flag in first_words.filter(|word| word.starts_with("--")) {
             assert!(manual.contains(flag), "{command} {flag}");
         }
     }
     assert_eq!(output("--version", 0), format!("highwater {}\n", env!("CARGO_PKG_VERSION")));
-}
-
-#[test]
-fn completions_know_flags_and_values() {
-    for shell in ["bash", "zsh", "fish"] {
-        let script = output(&format!("completions {shell}"), 0);
-        assert!(script.contains("min-isr") && script.contains("kip279"), "{shell}");
-    }
 }
 
 #[test]

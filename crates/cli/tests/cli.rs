@@ -110,6 +110,28 @@ fn the_list_has_every_scenario_in_both_languages() {
 }
 
 #[test]
+fn the_list_prints_one_language_and_can_be_searched() {
+    let list = |arguments: &[&str]| stdout(&highwater(&[&["list"], arguments].concat())).to_owned();
+    let all = json(&["list", "--json"]);
+    for (lang, other) in [("en", "ko"), ("ko", "en")] {
+        let text = list(&["--lang", lang]);
+        assert_eq!(text.lines().count(), all.as_array().expect("a list").len());
+        let has_title =
+            |lang: &str| text.contains(all[0]["title"][lang].as_str().expect("a title"));
+        assert!(has_title(lang) && !has_title(other), "{text}");
+    }
+    let found = list(&["KIP101", "loss"]);
+    assert!(found.contains("kip101-loss ") && !found.contains("two-crashes"), "{found}");
+    assert_eq!(
+        json(&["list", "KIP101", "loss", "--json"]).as_array().expect("a list").len(),
+        found.lines().count()
+    );
+    let none = highwater(&["list", "two-crahses"]);
+    assert_eq!((code(&none), stdout(&none)), (0, ""));
+    assert!(stderr(&none).contains("did you mean `two-crashes`"), "{}", stderr(&none));
+}
+
+#[test]
 fn every_scenario_passes_its_check_under_every_generation() {
     let list = json(&["list", "--json"]);
     let slugs = list.as_array().expect("a list").iter();
@@ -209,7 +231,7 @@ fn a_command_line_that_makes_no_sense_is_refused() {
         &["run", "kip101-loss", "--lang", "fr"],
         &["run", "kip101-loss", "--loud"],
         &["describe", "kip101-loss", "--at", "soon"],
-        &["list", "kip101-loss"],
+        &["list", "--loud"],
         &["check"],
     ];
     for arguments in cases {

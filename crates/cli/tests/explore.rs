@@ -181,8 +181,7 @@ assumptions:
 337 distinct states of 524 generated, depth 13
 ";
     assert_eq!(text(&output.stdout), expected);
-    let progress = "1 fault, depth 13: 337 distinct states of 524 generated, 0 to expand, 1 MiB\n";
-    assert_eq!(text(&output.stderr), progress);
+    assert_eq!(text(&output.stderr), "", "progress is for terminals only");
     let quiet = explore(&["--rf", "2", "--faults", "1", "--quiet"]);
     assert_eq!((quiet.stderr, quiet.stdout), (Vec::new(), output.stdout));
 }

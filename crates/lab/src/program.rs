@@ -10,7 +10,8 @@ use std::rc::Rc;
 use std::thread;
 use std::time::{Duration, Instant};
 
-use highwater_args::completions;
+use clap::CommandFactory;
+use highwater_args::completion;
 use highwater_protocol::KafkaVersion;
 use highwater_scenario::Settings;
 use highwater_scenario::model::Scenario;
@@ -40,12 +41,13 @@ pub fn run(words: &[String]) -> ExitCode {
     if words.first().is_some_and(|word| word == room::INSIDE) {
         return ExitCode::from(inside(&words[1..]).unwrap_or_else(complain));
     }
+    completion::answer_shell(LabCommand::command);
     let outcome = match args::parse(words) {
         Ok(LabCommand::Play(args)) => outside(&args),
         Ok(LabCommand::Hunt(args)) => hunt(args),
         Ok(LabCommand::Diff(args)) => diff::run(&args, &cache(), &recordings()),
         Ok(LabCommand::Completions { shell }) => {
-            print!("{}", completions::<LabCommand>(shell));
+            print!("{}", completion::script("highwater-lab", shell));
             Ok(0)
         }
         Err(message) => {

@@ -9,8 +9,10 @@ use highwater_explorer::kafka::{Disturbance, Forbidden, Guard};
 use highwater_explorer::reference::{ReferenceInvariant, Variant};
 use highwater_explorer::search::FaultKind;
 use highwater_protocol::Generation;
+use highwater_scenario::near::similar;
 
 use crate::args::LangArgs;
+use crate::suggest::did_you_mean;
 
 /// Arguments that only the search of one Kafka partition takes.
 const PARTITION: &[&str] = &[
@@ -38,43 +40,47 @@ const SINGLE_SEARCH: &[&str] =
 /// One thread inserts all states, which limits how many others can be kept busy.
 const DEFAULT_THREADS_MAX: NonZeroUsize = NonZeroUsize::new(8).unwrap();
 
-const DEFAULT_BOUNDS: &str = "\
-Without --faults, --deeds, --limit or a guard, up to three searches run: three admin operations,
-then two faults, then one of each.";
+const AFTER_HELP: &str = "\
+Without --faults, --deeds, --limit or a guard, up to three searches run: three admin operations, \
+then two faults, then one of each.
+
+Examples:
+  highwater explore --generation hw --rf 2
+  highwater explore kip101-loss --faults 2 --scenario";
 
 #[derive(clap::Args)]
-#[command(after_help = DEFAULT_BOUNDS)]
+#[command(after_help = AFTER_HELP)]
 pub(crate) struct ExploreArgs {
     /// Start from the settings of this library scenario or .hw file
     #[arg(value_name = "SCENARIO")]
     pub(super) source: Option<String>,
     /// The violation to search for
-    #[arg(long, value_name = "QUESTION")]
+    #[arg(long, value_name = "QUESTION", help_heading = "What to search for")]
     #[arg(value_parser = NameParser::new(Forbidden::ALL.map(Forbidden::name), Forbidden::by_name))]
     pub(super) question: Option<Forbidden>,
     /// Disable a protocol guard, by default in settings where it matters
-    #[arg(long, value_name = "GUARD", value_parser = guard())]
+    #[arg(long, value_name = "GUARD", value_parser = guard(), help_heading = "What to search for")]
     pub(super) without: Vec<Guard>,
     /// Use the settings where a guard matters, with the guard enabled
-    #[arg(long, value_name = "GUARD", value_parser = guard())]
+    #[arg(long, value_name = "GUARD", value_parser = guard(), help_heading = "What to search for")]
     pub(super) exhibit: Option<Guard>,
     /// Print JSON
-    #[arg(long)]
+    #[arg(long, help_heading = "Output")]
     pub(super) json: bool,
     /// Print the counterexample as a scenario for `run`
-    #[arg(long)]
+    #[arg(long, help_heading = "Output")]
     pub(super) scenario: bool,
     /// Do not report progress
-    #[arg(long)]
+    #[arg(long, help_heading = "Output")]
     pub(super) quiet: bool,
     /// Exit with 1 if a violation is found
-    #[arg(long)]
+    #[arg(long, help_heading = "Output")]
     pub(super) fail_on_violation: bool,
     /// Threads to use; the result is the same [default: the number of cores, at most 8]
-    #[arg(long, value_name = "N", value_parser = value_parser!(u8).range(1..=32))]
+    #[arg(long, value_name = "N", value_parser = value_parser!(u8).range(1..=32), help_heading = "How to search")]
     threads: Option<u8>,
     /// Disable symmetry and state reductions, to cross-check a result
-    #[arg(long)]
+    #[arg(long, help_heading = "How to search")]
     pub(super) no_reduction: bool,
     #[command(flatten)]
     pub(super) lang: LangArgs,
@@ -169,22 +175,27 @@ fn guard() -> NameParser<Guard> {
     NameParser::new(Guard::ALL.map(Guard::name), Guard::by_name)
 }
 
-fn kinds() -> String {
+fn kinds() -> Vec<&'static str> {
     let kinds = Disturbance::KINDS.iter().chain(&Disturbance::DEED_KINDS);
     let names: BTreeSet<&str> = kinds.map(|(_, name)| *name).collect();
-    Vec::from_iter(names).join(", ")
+    Vec::from_iter(names)
 }
 
 fn limit_help() -> String {
-    format!("Maximum of one kind, or KIND=free to not count it; repeatable [kinds: {}]", kinds())
+    format!(
+        "Maximum of one kind, or KIND=free to not count it; repeatable [kinds: {}]",
+        kinds().join(", ")
+    )
 }
 
 fn limit(text: &str) -> Result<(FaultKind, Option<u8>), String> {
-    let expected = || format!("expected KIND=N (0 to 255) or KIND=free; the kinds are {}", kinds());
+    let expected =
+        || format!("expected KIND=N (0 to 255) or KIND=free; the kinds are {}", kinds().join(", "));
     let (kind, max) = text.trim().split_once(['=', ' ']).ok_or_else(expected)?;
     let max = match max.trim() {
         "free" => None,
         max => Some(max.parse().map_err(|_| expected())?),
     };
-    Ok((Disturbance::kind_by_name(kind).ok_or_else(expected)?, max))
+    let unknown = || expected() + &did_you_mean(&similar(kind, kinds()));
+    Ok((Disturbance::kind_by_name(kind).ok_or_else(unknown)?, max))
 }

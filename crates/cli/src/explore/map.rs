@@ -12,7 +12,7 @@ use serde::Serialize;
 
 use super::{ExploreArgs, SLICE};
 use crate::outcome::CommandResult;
-use crate::output;
+use crate::progress;
 use crate::report::pretty;
 
 /// The most replicas and faults that a map is computed for: with more it would take days.
@@ -25,10 +25,11 @@ pub(super) fn map(args: &ExploreArgs) -> Result<CommandResult, CommandResult> {
     let places: Vec<MapPlace> =
         places.filter(|place| args.generation.is_none_or(|g| g == place.generation)).collect();
     let mut cells = Vec::with_capacity(places.len());
+    let mut on_progress = progress::counter(args.lang.get());
     for place in &places {
         cells.push(compute(*place, bounds, args.threads()));
         if !args.quiet {
-            output::progress(&format!("{} of {} cells", cells.len(), places.len()));
+            on_progress(cells.len(), places.len());
         }
     }
     Ok(CommandResult::fine(if args.json {

@@ -27,8 +27,9 @@ use highwater_protocol::node_ids::NodeIds;
 use highwater_scenario::renumber::first_partition_ids;
 
 use crate::outcome::{CommandResult, Exit};
+use crate::output::ProgressLine;
 use crate::report::pretty;
-use crate::{output, source};
+use crate::{source, wrap};
 
 /// So many successors are computed between two looks at the clock.
 const SLICE: u64 = 100_000;
@@ -113,13 +114,15 @@ fn answer(
 fn search(mut run: impl FnMut(u64) -> Report, tells_progress: bool) -> Report {
     let mut told = Instant::now();
     let mut faults = 0;
+    // A line that fills the terminal could not be rewritten, and a shorter one must cover the one before.
+    let (mut line, width) = (ProgressLine::default(), wrap::width(&std::io::stderr()) - 1);
     loop {
         let report = run(SLICE);
         let progress = report.progress;
         if tells_progress && (faults < progress.faults || EVERY <= told.elapsed()) {
             faults = progress.faults;
             told = Instant::now();
-            output::progress(&told::progress(&progress));
+            line.show(&format!("{:width$.width$}", told::progress(&progress)));
         }
         if report.stage != Stage::Working {
             return report;

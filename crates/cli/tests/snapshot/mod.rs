@@ -13,6 +13,8 @@ use std::path::PathBuf;
 use std::process::Command;
 use std::sync::atomic::{AtomicUsize, Ordering};
 
+pub(crate) use recording::replay;
+
 const FOLDER: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/snapshot");
 
 /// The exit code, stdout and stderr.
@@ -22,8 +24,8 @@ fn highwater(arguments: &[&str]) -> (i32, String, String) {
         .args(["--lang", "en"])
         .output()
         .unwrap();
-    let text = |bytes| String::from_utf8(bytes).unwrap();
-    (output.status.code().unwrap(), text(output.stdout), text(output.stderr))
+    let text = String::from_utf8(output.stdout).unwrap();
+    (output.status.code().unwrap(), text, crate::binary::unwrapped(&output.stderr))
 }
 
 /// A new file in a folder of its own.
