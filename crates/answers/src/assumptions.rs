@@ -39,6 +39,12 @@ pub enum Assumption {
     Rebootstrap,
     /// A producer has begun a transaction after so long that Kafka would have removed its transactional id.
     TransactionalIdKept,
+    /// The brokers have several log directories, which this version's finalized level does not support.
+    LogDirsAtOldLevel(KafkaVersion),
+    /// `follower.fetch.last.tiered.offset.enable` is set, and the finalized level is too low for it.
+    LastTieredOffsetAtOldLevel,
+    /// Tiered storage was turned off, which this release accepts but does not support. The log start offset moves at once.
+    TieringTurnedOff(KafkaVersion),
 }
 
 impl Assumption {
@@ -47,6 +53,8 @@ impl Assumption {
     pub fn of(run: &Timeline) -> Vec<Assumption> {
         invalid_configs(run)
             .into_iter()
+            .chain(settings_at_old_level(run))
+            .chain(tiering_turned_off(run))
             .chain(preload_age(run))
             .chain(mirror_release(run))
             .chain(if_any_cluster(run, Cluster::assumes_many_producers, Assumption::ManyProducers))
@@ -72,7 +80,10 @@ impl Assumption {
     #[must_use]
     pub fn kind(&self) -> &'static str {
         match self {
-            Assumption::InvalidConfig(..) => "invalid-config",
+            Assumption::InvalidConfig(..)
+            | Assumption::LogDirsAtOldLevel(_)
+            | Assumption::LastTieredOffsetAtOldLevel => "invalid-config",
+            Assumption::TieringTurnedOff(_) => "tiering-turned-off",
             Assumption::PreloadAge(_) => "preload-age",
             Assumption::MirrorRelease(_) => "mirror-release",
             Assumption::ManyProducers => "many-producers",
@@ -103,6 +114,14 @@ impl Assumption {
                     }
                 }
             }
+            Assumption::LogDirsAtOldLevel(kafka) => {
+                words::log_dirs_need_level(lang, *kafka, Release::FIRST_WITH_KRAFT_JBOD.to_string())
+            }
+            Assumption::LastTieredOffsetAtOldLevel => words::last_tiered_offset_needs_level(
+                lang,
+                Release::FIRST_WITH_PENDING_UPLOAD_OFFSET.to_string(),
+            ),
+            Assumption::TieringTurnedOff(kafka) => words::assumes_tiering_off(lang, *kafka),
             Assumption::DirectoryReport(broker) => words::assumes_directory_report(lang, *broker),
             Assumption::PreloadAge(topic) => words::assumes_new_preload(lang, &**topic),
             Assumption::ManyProducers => capacity::assumes_many_producers(lang),
@@ -210,6 +229,39 @@ fn invalid_configs(run: &Timeline) -> Vec<Assumption> {
         }
     }
     found
+}
+
+fn settings_at_old_level(run: &Timeline) -> Vec<Assumption> {
+    let (kafka, deployment) = (run.last().initial_kafka(), run.last().deployment());
+    let mut found = Vec::new();
+    if kafka.level_rejects_log_dirs(deployment.log_dirs) {
+        found.push(Assumption::LogDirsAtOldLevel(kafka));
+    }
+    if deployment.brokers.fetches_last_tiered_offset.0
+        && deployment.has_tiered_topics()
+        && kafka.has_last_tiered_offset()
+        && !kafka.lists_pending_upload_offset()
+    {
+        found.push(Assumption::LastTieredOffsetAtOldLevel);
+    }
+    found
+}
+
+fn tiering_turned_off(run: &Timeline) -> Option<Assumption> {
+    let turns_off = |event: &Event| {
+        let Fact::RetentionSet { topic, name, .. } = &event.fact else { return None };
+        if **name != *LogSetting::RemoteStorage.name() {
+            return None;
+        }
+        let is_tiered = |position| {
+            let state = run.state_at(position);
+            state.deployment().tiering.0.get(topic).is_some_and(|tiering| tiering.is_enabled)
+        };
+        let position = run.position_of(event.id)?;
+        Some(is_tiered(position.checked_sub(1)?) && !is_tiered(position))
+    };
+    let is_turned_off = run.events().any(|event| turns_off(event) == Some(true));
+    is_turned_off.then(|| Assumption::TieringTurnedOff(run.last().kafka()))
 }
 
 fn mirror_release(run: &Timeline) -> Option<Assumption> {

@@ -44,6 +44,27 @@ fn a_run_says_where_its_release_differs() {
         ("2.7", "4.3", "; mirror", "mirror-release"),
         ("4.1", "4.0", "segment.bytes=1000", "invalid-config"),
         ("3.7 log.dirs=2", "3.8 log.dirs=2", "remote.storage.enable=true", "invalid-config"),
+        ("4.1 finalized=3.6 log.dirs=2", "4.1 finalized=3.7 log.dirs=2", "", "invalid-config"),
+        ("3.7 finalized=3.6 log.dirs=2", "3.6 log.dirs=2", "", "invalid-config"),
+        (
+            "3.9 finalized=3.6 log.dirs=2",
+            "3.9 finalized=3.6 log.dirs=2 metadata=zookeeper",
+            "",
+            "invalid-config",
+        ),
+        ("4.1 finalized=3.6 log.dirs=2", "4.1 finalized=3.6", "", "invalid-config"),
+        (
+            "4.3 finalized=4.1; set follower.fetch.last.tiered.offset.enable=true",
+            "4.3 finalized=4.2; set follower.fetch.last.tiered.offset.enable=true",
+            "remote.storage.enable=true",
+            "invalid-config",
+        ),
+        (
+            "3.8",
+            "3.9",
+            "remote.storage.enable=true; set t remote.storage.enable=false",
+            "tiering-turned-off",
+        ),
     ] {
         assert_eq!([differs, agrees].map(|cluster| assumed(cluster, rest)), [expected, ""]);
     }

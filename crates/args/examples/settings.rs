@@ -138,7 +138,7 @@ fn rules() -> String {
     let mut page = format!(
         "# Rules by release\n\n<!-- Written by `{COMMAND}`. -->\n\n\
          The rules and defaults that depend on [the version of Kafka](releases.md). The last column has the generations \
-         that assume each. A level in parentheses is the [finalized level](releases.md#finalizing-an-upgrade) that the rule needs as well.\n\n| Rule | ZooKeeper | KRaft | Source | Generations |\n|---|---|---|---|---|\n"
+         that assume each. A level in parentheses is the [finalized level](releases.md#finalizing-an-upgrade) that the rule needs as well, or that enables its feature by default.\n\n| Rule | ZooKeeper | KRaft | Source | Generations |\n|---|---|---|---|---|\n"
     );
     for rule in Rule::ALL {
         let [zookeeper, kraft] = MetadataMode::ALL.map(|mode| {
@@ -147,11 +147,11 @@ fn rules() -> String {
                 Some((first, last)) => format!("{first} to {last}"),
                 None => "no".to_owned(),
             };
-            releases
-                + &rule
-                    .required_level(mode)
-                    .map(|level| format!(" (level {level})"))
-                    .unwrap_or_default()
+            match (rule.required_level(mode), rule.default_level(mode)) {
+                (Some(level), _) => format!("{releases} (level {level})"),
+                (None, Some(level)) => format!("{releases} (by default from level {level})"),
+                (None, None) => releases,
+            }
         });
         let assuming = highwater_protocol::Generation::ALL
             .into_iter()

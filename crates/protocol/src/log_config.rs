@@ -227,15 +227,15 @@ impl LogConfig {
         [self.tiering_conflict(), segment, dirs, lag].into_iter().flatten().collect()
     }
 
-    /// Whether Kafka alters these settings to `new`. Turning tiered storage off needs `remote.log.delete.on.disable`, which
-    /// is not modelled. An invalid value that the topic began with does not block other changes.
+    /// Whether Kafka alters these settings to `new`. From 3.9, turning tiered storage off needs
+    /// `remote.log.delete.on.disable`, which is not modelled. An invalid value that the topic began with does not block other changes.
     #[must_use]
     pub fn can_change_to(&self, new: &LogConfig, kafka: KafkaVersion, log_dirs: u8) -> bool {
         let known = self.rejections(kafka, log_dirs);
         let is_tiering_valid = if new.tiering.is_enabled {
             kafka.has_tiered_storage()
         } else {
-            !self.tiering.is_enabled
+            !self.tiering.is_enabled || !kafka.validates_disabling_tiering()
         };
         is_tiering_valid
             && new.rejections(kafka, log_dirs).iter().all(|rejected @ (setting, _)| {

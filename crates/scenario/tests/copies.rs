@@ -1,5 +1,6 @@
 //! Mirrors and tiered storage, beyond the library's recorded scenarios.
 
+use highwater_engine::PartitionId;
 use highwater_engine::pair::MirrorFate;
 use highwater_scenario::Timeline;
 use highwater_scenario::model::Scenario;
@@ -95,4 +96,52 @@ fn a_slow_target_gets_each_sized_record_once() {
     let outcome = play(&format!("{setup};mirror;{script}")).outcome();
     assert!(outcome.acknowledged > 0);
     assert_eq!(outcome.mirror.map(|it| [it.lag, it.missing, it.duplicated]), Some([0; 3]));
+}
+
+/// A tiered topic on brokers 0 and 1, whose records before offset 30 are only in remote storage.
+fn tiered(cluster: &str, script: &str) -> Timeline {
+    play(&format!(
+        "brokers=3 {cluster};set log.initial.task.delay.ms=1000;set log.retention.check.interval.ms=3000;\
+         set remote.log.manager.task.interval.ms=2000;\
+         topic t rf=2 segment.records=10 remote.storage.enable=true local.retention.records=20;\
+         produce m x55;wait 8s;expect local-start 0 = 30 and log-start = 0;{script}"
+    ))
+}
+
+#[test]
+fn fetching_from_the_last_tiered_offset_needs_level_4_2() {
+    const SETTING: &str = "set follower.fetch.last.tiered.offset.enable=true";
+    let (adds, joins) = ("reassign = 0,1,2;wait 20s", "expect isr has 2 and local-start 2");
+    let is_stuck = "expect not isr has 2 and leo 2 = 0";
+    tiered(&format!("kafka=4.3 finalized=4.2;{SETTING}"), &format!("{adds};{joins} = 50"));
+    tiered("kafka=4.3 finalized=4.1", &format!("{adds};{joins} = 30"));
+    let old = format!("kafka=4.3 finalized=4.1;{SETTING}");
+    tiered(&old, &format!("{adds};{is_stuck};finalize;wait 20s;{joins} = 50"));
+    // The follower asks the same question after `OFFSET_OUT_OF_RANGE`.
+    tiered(&old, &format!("delete-records t-0 = 10;{adds};{is_stuck}"));
+}
+
+#[test]
+fn turning_tiered_storage_off_is_accepted_before_3_9() {
+    const CHANGE: &str = "set t remote.storage.enable=false";
+    tiered(
+        "kafka=3.9",
+        &format!("expect refused {CHANGE} INVALID_CONFIG;{CHANGE};expect log-start = 0"),
+    );
+    for kafka in ["3.6", "3.8", "3.8 metadata=zookeeper"] {
+        let reads = "consume from earliest;until read m54;expect not read m0";
+        let adds = "reassign = 0,1,2;until isr has 2;expect verdicts = 0";
+        let run = tiered(
+            &format!("kafka={kafka}"),
+            &format!("{CHANGE};expect log-start = 30;{reads};{adds}"),
+        );
+        assert!(!run.last().is_tiered(PartitionId(0)));
+    }
+    let is_down = "stop 1 clean;wait 1s;stop 0 clean;wait 20s";
+    tiered(
+        "kafka=3.8",
+        &format!(
+            "{is_down};{CHANGE};start 0;until leader = 0;wait 1s;expect log-start = 30 and verdicts = 0"
+        ),
+    );
 }

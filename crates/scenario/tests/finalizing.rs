@@ -4,7 +4,7 @@ use std::rc::Rc;
 
 use highwater_engine::PartitionId;
 use highwater_protocol::KafkaVersion;
-use highwater_protocol::version::{Release, Rule};
+use highwater_protocol::version::{MetadataMode, Release, Rule};
 use highwater_scenario::link::Link;
 use highwater_scenario::model::Scenario;
 use highwater_scenario::{Held, ScriptEnd, Settings, Timeline};
@@ -103,7 +103,18 @@ fn the_epoch_follows_the_level_and_the_high_watermark_follows_the_binaries() {
 }
 
 #[test]
-fn the_consumer_protocol_needs_the_level() {
+fn level_4_0_enables_two_features_that_do_not_need_it() {
+    let levels = |rule: Rule| {
+        (rule.required_level(MetadataMode::KRaft), rule.default_level(MetadataMode::KRaft))
+    };
+    for rule in [Rule::ConsumerProtocol, Rule::EpochPerTransaction] {
+        assert_eq!(levels(rule), (None, Some(Release(4, 0))), "{rule:?}");
+    }
+    assert_eq!(levels(Rule::EpochStaysOnShrink), (Some(Release(3, 6)), None));
+}
+
+#[test]
+fn the_consumer_protocol_is_off_by_default_below_level_4_0() {
     let group = "group t consumers=1 group.protocol=consumer auto.offset.reset=earliest";
     assert!(error(UPGRADED, group).contains("finalized=3.9"));
     play(

@@ -202,7 +202,11 @@ impl Setup<'_> {
             if !self.families.contains(&Family::Sizes) {
                 self.line("set log.retention.check.interval.ms=3000");
             }
-            if self.kafka.has_last_tiered_offset() && self.random.one_in(2) {
+            // At an older level, the setting keeps an empty follower from recovering.
+            if self.kafka.has_last_tiered_offset()
+                && self.random.one_in(2)
+                && self.kafka.lists_pending_upload_offset()
+            {
                 self.line("set follower.fetch.last.tiered.offset.enable=true");
             }
         }

@@ -121,8 +121,14 @@ impl Broker {
         match replica.accept_fetch(request, reply, kafka) {
             FetchOutcome::Ignored => {}
             FetchOutcome::Cut(cut) => self.note_cut(partition, cut, turn),
-            FetchOutcome::Refused(error, reaction) => {
-                if error == ErrorCode::OffsetMovedToTieredStorage {
+            FetchOutcome::Refused(error, mut reaction) => {
+                let needs_start = matches!(
+                    error,
+                    ErrorCode::OffsetMovedToTieredStorage | ErrorCode::OffsetOutOfRange
+                );
+                if needs_start && self.fails_to_list_start(partition, turn) {
+                    reaction = FetchErrorReaction::BackOff;
+                } else if error == ErrorCode::OffsetMovedToTieredStorage {
                     self.request_local_start(leader, partition, turn);
                 }
                 self.on_fetch_refused(leader, partition, reaction, turn);

@@ -166,12 +166,47 @@ impl Broker {
     }
 
     /// A new leader's log starts with the first remote segment that it finds.
-    pub(super) fn find_log_start(&mut self, partition: PartitionId, turn: &Turn<'_>) {
+    pub(super) fn find_log_start(&mut self, partition: PartitionId, turn: &mut Turn<'_>) {
+        self.drop_disabled_tier(partition, turn);
         if let Some(remote) = turn.hosts.remote.0.logs.get(&partition)
             && let Some(replica) = self.replica_mut(partition)
         {
             remote.update_log_start(&mut replica.log);
         }
+    }
+
+    /// A broker reads no remote segment of a topic whose tiered storage is turned off, so the log starts on its disk.
+    /// Source: `ReplicaManager.handleOffsetOutOfRangeError` (3.8).
+    fn drop_disabled_tier(&mut self, partition: PartitionId, turn: &mut Turn<'_>) {
+        let Some(log) = self.replica(partition).map(|replica| &replica.log) else { return };
+        if log.start() < log.local_start()
+            && turn.hosts.deployment.tiering_of(turn.config, partition).is_none()
+        {
+            self.delete_records(partition, log.local_start(), turn);
+        }
+    }
+
+    /// Applies the turning off of tiered storage to the partitions that the broker leads. Followers adopt the leader's log start.
+    pub(crate) fn drop_disabled_tiers(&mut self, turn: &mut Turn<'_>) {
+        for partition in Vec::from_iter(self.replicas.keys().copied()) {
+            if self.leads(partition) {
+                self.drop_disabled_tier(partition, turn);
+            }
+        }
+    }
+
+    /// Whether `follower.fetch.last.tiered.offset.enable` applies to this replica.
+    /// Source: `ReplicaFetcherThread.shouldFetchFromLastTieredOffset`.
+    fn skips_uploaded(&self, partition: PartitionId, turn: &Turn<'_>) -> bool {
+        turn.hosts.deployment.brokers.fetches_last_tiered_offset.0
+            && turn.kafka().has_last_tiered_offset()
+            && turn.hosts.deployment.tiering_of(turn.config, partition).is_some()
+            && self.replica(partition).is_some_and(|replica| replica.log.end() == Offset::ZERO)
+    }
+
+    /// Whether this follower can't learn where to start, because its `ListOffsets` request is too old for the question.
+    pub(super) fn fails_to_list_start(&self, partition: PartitionId, turn: &Turn<'_>) -> bool {
+        self.skips_uploaded(partition, turn) && !turn.kafka().lists_pending_upload_offset()
     }
 
     /// A follower has got `OFFSET_MOVED_TO_TIERED_STORAGE`.
@@ -181,9 +216,7 @@ impl Broker {
         partition: PartitionId,
         turn: &mut Turn<'_>,
     ) {
-        let skips_uploaded = turn.hosts.deployment.brokers.fetches_last_tiered_offset.0
-            && turn.kafka().has_last_tiered_offset()
-            && self.replica(partition).is_some_and(|it| it.log.end() == Offset::ZERO);
+        let skips_uploaded = self.skips_uploaded(partition, turn);
         turn.send(Node::Broker(leader), Message::LocalStart { partition, skips_uploaded });
     }
 

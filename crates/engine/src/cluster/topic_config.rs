@@ -10,6 +10,7 @@ use highwater_protocol::{ErrorCode, PartitionId};
 
 use super::Cluster;
 use crate::application::{ApplicationCommand, ApplicationRefusal, RetentionLimit, TopicChange};
+use crate::broker::Broker;
 use crate::command::{Command, Refusal};
 use crate::effects::{BrokerTimer, Timer};
 use crate::event::Fact;
@@ -101,6 +102,7 @@ impl Cluster {
                 .fact(Fact::RequestRefused { partition: id, error: ErrorCode::InvalidConfig });
             return;
         }
+        let turns_tiering_off = self.is_tiered(id) && !new.tiering.is_enabled;
         let topics = &mut Rc::make_mut(&mut self.config).topics;
         for config in topics.iter_mut().filter(|config| config.name == topic) {
             (config.retention.0, config.compaction_lag.0) = (new.retention, new.compaction_lag);
@@ -120,6 +122,11 @@ impl Cluster {
                     name: setting.name().into(),
                     value: setting.text(value).into(),
                 }),
+            }
+        }
+        if turns_tiering_off {
+            for broker in self.network.listening.iter() {
+                self.at_broker(broker, Broker::drop_disabled_tiers);
             }
         }
         self.start_log_tasks();

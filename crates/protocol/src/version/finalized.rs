@@ -7,12 +7,14 @@ use super::{KafkaVersion, MetadataMode, Release, Rule};
 use crate::error::ErrorCode;
 use crate::generation::Generation;
 
-/// The rules that need a feature or a `metadata.version`. Source: `EligibleLeaderReplicasVersion`, `TransactionVersion`,
-/// `GroupVersion`, `KRaftVersion`, `MetadataVersion`.
+/// The rules of the features that a level enables by default, but that don't depend on `metadata.version`. Kafka can
+/// enable them at any level. Source: `TransactionVersion`, `GroupVersion`.
+const INDEPENDENT_FEATURES: &[Rule] = &[Rule::EpochPerTransaction, Rule::ConsumerProtocol];
+
+/// The rules that need a `metadata.version`, or a feature that comes with one. Source: `EligibleLeaderReplicasVersion`,
+/// `KRaftVersion`, `MetadataVersion`.
 const KRAFT_RULES: &[Rule] = &[
     Rule::EligibleLeaderReplicas,
-    Rule::EpochPerTransaction,
-    Rule::ConsumerProtocol,
     Rule::DynamicQuorum,
     Rule::BrokerEpochInFetch,
     Rule::EpochStaysOnShrink,
@@ -62,6 +64,10 @@ pub enum LevelError {
 impl Release {
     /// `kafka-features.sh upgrade` takes `--release-version` from 4.0 on (KIP-1022).
     pub const FIRST_WITH_RELEASE_VERSION: Release = Release(4, 0);
+    /// The first level at which a KRaft broker can have several log directories (KIP-858).
+    pub const FIRST_WITH_KRAFT_JBOD: Release = Release(3, 7);
+    /// The first level at which followers use version 11 of `ListOffsets` (KIP-1023).
+    pub const FIRST_WITH_PENDING_UPLOAD_OFFSET: Release = Release(4, 2);
 
     /// The lowest level that the release supports. Source: `MetadataVersion.MINIMUM_VERSION` and `MINIMUM_KRAFT_VERSION`.
     #[must_use]
@@ -76,7 +82,17 @@ impl Release {
 
 #[doc(hidden)]
 impl Rule {
-    /// The finalized level that the rule needs; `None` if the binaries alone decide.
+    /// The finalized level that enables the rule's feature by default, if the feature does not need that level.
+    #[must_use]
+    pub fn default_level(self, mode: MetadataMode) -> Option<Release> {
+        if INDEPENDENT_FEATURES.contains(&self) {
+            self.releases(mode).map(|(first, _)| first)
+        } else {
+            None
+        }
+    }
+
+    /// The finalized level that the rule needs; `None` if the rule can apply at every level.
     #[must_use]
     pub fn required_level(self, mode: MetadataMode) -> Option<Release> {
         let rules = match mode {
@@ -109,7 +125,7 @@ impl KafkaVersion {
         self.finalized().filter(|_| self.levels_behind > 0)
     }
 
-    /// The same release and mode at a finalized level. ELR defaults to that of the level.
+    /// The same release and mode at a finalized level, with the default features of that level. `has_elr` overrides one of them.
     ///
     /// # Errors
     /// If the release does not support the level, or the level does not support ELR.
@@ -130,7 +146,11 @@ impl KafkaVersion {
             .ok_or(LevelError::TooLowForElr)?;
         version.levels_behind = levels_behind as u8;
         for rule in Rule::ALL {
-            if rule.required_level(mode).is_some_and(|required| level < required) {
+            if rule
+                .required_level(mode)
+                .or(rule.default_level(mode))
+                .is_some_and(|first| level < first)
+            {
                 version = version.with_rule(*rule, false);
             }
         }
@@ -157,6 +177,27 @@ impl KafkaVersion {
             return Err(LevelError::Downgrade(current));
         }
         self.with_finalized(level, self.has_elr().then_some(true))
+    }
+
+    /// Whether the release reports several log directories as an error at this level, because they need 3.7-IV2.
+    /// `kafka-storage.sh format` fails in 3.7 and 3.8, and a broker that runs logs the error without stopping.
+    /// Source: `KafkaConfig.validateWithMetadataVersion`, `MetadataVersionConfigValidator`.
+    #[must_use]
+    pub fn level_rejects_log_dirs(self, log_dirs: u8) -> bool {
+        let first = Release::FIRST_WITH_KRAFT_JBOD;
+        log_dirs > 1
+            && !self.uses_zookeeper()
+            && self.release() >= Some(first)
+            && self.finalized() < Some(first)
+    }
+
+    /// Whether a follower can ask for the first offset that is not uploaded, as
+    /// `follower.fetch.last.tiered.offset.enable` makes an empty follower do. That takes version 11 of `ListOffsets`. At
+    /// a lower level the leader answers `UNSUPPORTED_VERSION`, and the follower tries again without an end.
+    /// Source: `MetadataVersion.listOffsetRequestVersion`, `AbstractFetcherThread.handleOffsetsMovedToTieredStorage`.
+    #[must_use]
+    pub fn lists_pending_upload_offset(self) -> bool {
+        self.finalized().is_none_or(|level| level >= Release::FIRST_WITH_PENDING_UPLOAD_OFFSET)
     }
 
     /// Whether finalizing to this version makes a static quorum dynamic. `kraft.version` can be upgraded from 4.1 on.

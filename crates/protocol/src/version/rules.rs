@@ -291,7 +291,7 @@ impl KafkaVersion {
         self.is_at_least(Release(3, 6), Strict)
     }
 
-    /// `follower.fetch.last.tiered.offset.enable` (KIP-1023).
+    /// `follower.fetch.last.tiered.offset.enable` (KIP-1023). It works only with [`Self::lists_pending_upload_offset`].
     #[must_use]
     pub fn has_last_tiered_offset(self) -> bool {
         self.is_at_least(Release(4, 3), Strict)
@@ -322,6 +322,12 @@ impl KafkaVersion {
     #[must_use]
     pub fn election_checks_directory(self) -> bool {
         self.release().is_some() && !self.uses_zookeeper() && self.reports_log_dir_failure()
+    }
+
+    /// Whether turning tiered storage off needs `remote.log.delete.on.disable`. Before 3.9 the change is accepted, and a
+    /// broker only logs a warning. Source: `LogConfig.validateTurningOffRemoteStorageWithDelete`, `TopicConfigHandler`.
+    pub(crate) fn validates_disabling_tiering(self) -> bool {
+        self.is_at_least(Release(3, 9), Strict)
     }
 
     /// Whether a broker with tiered storage can have several log directories. Source: `KafkaConfig.validateValues`.
