@@ -2,12 +2,12 @@
 //! run, answered as text.
 
 use highwater_answers::question::QuestionError;
-use highwater_answers::{Moment, Question, plain, session};
+use highwater_answers::{Moment, Question, danger, plain, session};
 use highwater_protocol::node_ids::NodeIds;
 
 use crate::args::{LangArgs, ScenarioArgs, TimeArgs, number};
 use crate::outcome::CommandResult;
-use crate::suggest;
+use crate::{progress, suggest};
 
 pub(crate) const WINDOWS_EXAMPLES: &str = "\
 Examples:
@@ -127,7 +127,12 @@ fn answer(
     let timeline = args.scenario.play()?;
     let position = time.position(&timeline);
     let moment = Moment { timeline: &timeline, position, lang: args.lang.get() };
-    let answer = session::answer(moment, question);
+    let answer = if *question == Question::Windows && timeline.pair().is_none() {
+        let found = danger::windows_with_progress(&timeline, &mut progress::counter(moment.lang));
+        Some(danger::tell_windows(moment, &found))
+    } else {
+        session::answer(moment, question)
+    };
     // The columns of a comparison name their own versions.
     let version = match question {
         Question::CompareSettings(_) => String::new(),

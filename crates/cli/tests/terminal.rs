@@ -34,6 +34,7 @@ fn only_a_terminal_gets_progress() {
         ("failures --lang ko", "개 중 3개 완료"),
         ("upgrade 4.3 4.4", "\r3 of "),
         ("compare kip101-loss hw,elr", "\r2 of 3 done"),
+        ("windows kip101-loss", "\r3 of "),
         ("stress --incidents 2", "\r1 of 2 incidents"),
         (
             "explore --rf 2 --faults 1",

@@ -33,10 +33,21 @@ pub struct Windows {
 /// position. Where no fault does, but the outcome of one is unknown, that is a range of its own.
 #[must_use]
 pub fn windows(timeline: &Timeline) -> Windows {
+    windows_with_progress(timeline, &mut |_, _| {})
+}
+
+/// As [`windows`]. Before each position, `on_progress` gets how many of how many positions are done.
+#[doc(hidden)]
+pub fn windows_with_progress(
+    timeline: &Timeline,
+    on_progress: &mut dyn FnMut(usize, usize),
+) -> Windows {
     let steps_max = (WORK_MAX / budget::step(timeline.last())).min(WINDOW_STEPS_MAX);
     let mut found = Windows { until: timeline.len(), steps_max, ..Windows::default() };
     let (mut open, mut last) = (None, None);
-    for position in stops(timeline) {
+    let count = stops(timeline).count();
+    for (done, position) in stops(timeline).enumerate() {
+        on_progress(done, count);
         if steps_max <= found.steps {
             found.until = position - 1;
             break;
