@@ -47,3 +47,45 @@ fn row(name: &str, about: &str, width: usize) -> String {
         .word_splitter(WordSplitter::NoHyphenation);
     textwrap::fill(about, options) + "\n"
 }
+
+#[cfg(test)]
+mod tests {
+    use clap::{CommandFactory, Parser, Subcommand};
+
+    use super::with_overview;
+
+    #[derive(Parser, Debug, PartialEq)]
+    enum Outer {
+        #[command(subcommand)]
+        Middle(Middle),
+    }
+
+    #[derive(Subcommand, Debug, PartialEq)]
+    enum Middle {
+        /// This summary of the innermost command is longer than forty columns
+        Inner {
+            #[arg(long)]
+            json: bool,
+        },
+    }
+
+    fn parse(call: &str) -> Result<Outer, String> {
+        let arguments = Vec::from_iter(call.split(' ').map(str::to_owned));
+        highwater_args::parse_with(&mut with_overview(Outer::command(), 40), &arguments)
+            .map_err(|error| error.to_string())
+    }
+
+    #[test]
+    fn a_nested_command_has_its_own_wrapped_help_and_its_switches() {
+        let help = parse("middle inner --unknown --help").unwrap_err();
+        assert!(
+            help.starts_with("This summary of the innermost command is\nlonger")
+                && help.contains("--json"),
+            "{help}"
+        );
+        assert_eq!(
+            parse("middle inner --json=true"),
+            Ok(Outer::Middle(Middle::Inner { json: true }))
+        );
+    }
+}
