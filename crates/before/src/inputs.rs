@@ -41,7 +41,7 @@ pub fn check(
     progress: &mut dyn FnMut(Progress),
 ) -> Result<Checked, files::Error> {
     let mut blocks = blocks::read(inputs);
-    let Explained { explanation, broker_settings } = explain_blocks(&blocks, lang)?;
+    let Explained { explanation, definitions } = explain_blocks(&blocks, lang)?;
     let Some(Block::Topics { texts, paste }) = blocks.pop() else {
         return Ok(Checked::Files(explanation.expect("there is a block of topics or a file")));
     };
@@ -52,9 +52,12 @@ pub fn check(
         Ok(mut paste) => {
             drop(texts);
             paste.sources.extend(has_properties.then_some("server.properties"));
-            paste.partitions_in_files.extend(blocks.iter().flat_map(partitions_in));
+            for (topic, partition) in blocks.iter().flat_map(partitions_in) {
+                paste.inventory.add_offset(&topic, partition, 0);
+            }
+            files::definitions::add_to(&mut paste, definitions);
             // The analysis objects only to the description as a whole, which begins in the first input.
-            Analysis::of_paste(paste, &broker_settings, options, progress)
+            Analysis::of_paste(paste, options, progress)
                 .map(Box::new)
                 .map_err(|error| AnalysisError::new(error, &[""]))
         }

@@ -1,8 +1,10 @@
 //! Why a description or a plan is rejected, and how that is said.
 
+use highwater_kafka_text::described::Limit;
+use highwater_kafka_text::paste::blocks::compose::MAX_SERVICES;
 use highwater_kafka_text::paste::{self, MAX_PARTITIONS, MAX_SKIPPED};
 use highwater_kafka_text::{DescriptionError, Wanted, snapshot};
-use highwater_phrase::{Lang, before as text, grouped};
+use highwater_phrase::{Lang, before as text, checks, grouped};
 
 use crate::plan::{JsonWanted, Place, PlanError, PlanWanted};
 
@@ -58,11 +60,11 @@ fn description(lang: Lang, error: &DescriptionError) -> String {
         Wanted::KcatPartition => text::expect_kcat_partition(lang),
         Wanted::WholeRow => text::expect_whole_row(lang),
         Wanted::Syntax(format) => text::expect_syntax(lang, format),
-        Wanted::SmallerInput => return too_large(lang),
-        Wanted::FewerSkippedLines => {
-            let cause = text::too_many_skipped(lang, grouped(MAX_SKIPPED as u64));
-            return highwater_phrase::files::at_line(lang, error.line, cause);
+        Wanted::SmallerInput => return exceeded(Limit::Bytes, lang),
+        Wanted::Within(limit @ Limit::SkippedLines) => {
+            return highwater_phrase::files::at_line(lang, error.line, exceeded(*limit, lang));
         }
+        Wanted::Within(limit) => return exceeded(*limit, lang),
         Wanted::SameState { earlier_line, is_in_earlier_input } => {
             let sentence =
                 if *is_in_earlier_input { text::two_states_across } else { text::two_states };
@@ -82,6 +84,7 @@ fn description(lang: Lang, error: &DescriptionError) -> String {
             return text::snapshot_version(lang, &error.found, snapshot::VERSION);
         }
         Wanted::TopicsOfSizes => return text::only_sizes(lang),
+        Wanted::TopicsOfTool => return checks::only_tool(lang, &error.found),
         Wanted::TopicsOfPlan => return text::misplaced_plan(lang, error.line),
         Wanted::OneSnapshot => return text::second_snapshot(lang, error.line),
         Wanted::VisibleTopics => return text::no_visible_topics(lang),
@@ -100,7 +103,7 @@ fn plan(lang: Lang, error: &PlanError) -> String {
         PlanWanted::Json(JsonWanted::Escape) => text::json_escape(lang),
         PlanWanted::Partitions => text::plan_partitions(lang),
         PlanWanted::Proposed => text::plan_proposed(lang),
-        PlanWanted::SmallerInput => return too_large(lang),
+        PlanWanted::SmallerInput => return exceeded(Limit::Bytes, lang),
         PlanWanted::Version => highwater_phrase::copies::plan_version(lang),
         PlanWanted::LogDirs => highwater_phrase::copies::plan_log_dirs(lang),
         PlanWanted::Topic => text::plan_topic(lang),
@@ -114,8 +117,13 @@ fn plan(lang: Lang, error: &PlanError) -> String {
     text::plan_error(lang, line, column, expected)
 }
 
-fn too_large(lang: Lang) -> String {
-    let [partitions, brokers] =
-        [MAX_PARTITIONS, MAX_CLUSTER_SIZE].map(|limit| grouped(limit as u64));
-    text::too_large(lang, highwater_input::MAX_BYTES >> 20, partitions, brokers)
+fn exceeded(limit: Limit, lang: Lang) -> String {
+    match limit {
+        Limit::Bytes => checks::too_many_bytes(lang, highwater_input::MAX_BYTES >> 20),
+        Limit::Partitions => checks::too_many_partitions(lang, grouped(MAX_PARTITIONS as u64)),
+        Limit::Brokers => checks::too_many_nodes(lang, grouped(MAX_CLUSTER_SIZE as u64)),
+        Limit::SkippedLines => text::too_many_skipped(lang, grouped(MAX_SKIPPED as u64)),
+        Limit::Resources => checks::too_many_resources(lang, MAX_SERVICES),
+        Limit::Simulations => checks::too_many_states(lang),
+    }
 }

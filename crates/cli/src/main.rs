@@ -14,7 +14,6 @@ mod failures;
 mod help;
 mod list;
 mod outcome;
-#[expect(dead_code, reason = "every command shows its progress with `ProgressLine`")]
 mod output;
 mod progress;
 mod run;

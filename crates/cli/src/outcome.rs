@@ -1,5 +1,9 @@
 //! What a subcommand came to: texts for both outputs and an exit code.
 
+use std::ops::Range;
+
+use anstyle::Style;
+
 /// The exit codes that scripts rely on.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
 pub(crate) enum Exit {
@@ -29,6 +33,8 @@ impl Exit {
 pub(crate) struct CommandResult {
     /// For the standard output.
     pub(crate) text: String,
+    /// The parts of `text` that have a colour, in their order.
+    pub(crate) styles: Vec<(Range<usize>, Style)>,
     /// For the standard error output.
     pub(crate) errors: String,
     pub(crate) exit: Exit,
@@ -36,16 +42,16 @@ pub(crate) struct CommandResult {
 
 impl CommandResult {
     pub(crate) fn fine(text: String) -> CommandResult {
-        CommandResult { text, errors: String::new(), exit: Exit::Fine }
+        CommandResult { text, styles: Vec::new(), errors: String::new(), exit: Exit::Fine }
     }
 
     pub(crate) fn not_written(mut errors: String) -> CommandResult {
         errors.push('\n');
-        CommandResult { text: String::new(), errors, exit: Exit::NotWritten }
+        CommandResult { errors, exit: Exit::NotWritten, ..CommandResult::fine(String::new()) }
     }
 
     pub(crate) fn bad_input(mut errors: String) -> CommandResult {
         errors.push('\n');
-        CommandResult { text: String::new(), errors, exit: Exit::BadInput }
+        CommandResult { errors, exit: Exit::BadInput, ..CommandResult::fine(String::new()) }
     }
 }

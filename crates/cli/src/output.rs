@@ -16,8 +16,8 @@ use crate::outcome::{CommandResult, Exit};
 /// Writes both texts of an outcome, and says how the process ends.
 pub(crate) fn write(outcome: &CommandResult) -> Exit {
     // Where errors can't be told, the exit code still says that there are some.
-    let _ = put(&mut io::stderr(), &outcome.errors);
-    match put(&mut io::stdout(), &outcome.text) {
+    let _ = put(&mut io::stderr(), &shown(&outcome.errors));
+    match put(&mut io::stdout(), &styled(outcome)) {
         Ok(()) => outcome.exit,
         Err(error) => {
             let _ = put(&mut io::stderr(), &format!("the output can't be written: {error}\n"));
@@ -26,9 +26,17 @@ pub(crate) fn write(outcome: &CommandResult) -> Exit {
     }
 }
 
-/// Tells how far a command has come; that it can't be told changes nothing.
-pub(crate) fn progress(line: &str) {
-    let _ = put(&mut io::stderr(), &format!("{line}\n"));
+/// The text as a terminal may get it, with its colours.
+fn styled(outcome: &CommandResult) -> Cow<'_, str> {
+    let (mut text, mut end) = (String::new(), 0);
+    for (range, style) in &outcome.styles {
+        let [plain, marked] =
+            [end..range.start, range.clone()].map(|part| shown(&outcome.text[part]));
+        text += &format!("{plain}{style}{marked}{style:#}");
+        end = range.end;
+    }
+    let rest = shown(&outcome.text[end..]);
+    if text.is_empty() { rest } else { Cow::Owned(text + &rest) }
 }
 
 /// One line of progress that is rewritten in place and erased at the end. Only a terminal gets it.
@@ -41,7 +49,7 @@ impl ProgressLine {
     pub(crate) fn show(&mut self, text: &str) {
         if io::stderr().is_terminal() {
             self.width = self.width.max(text.width());
-            let _ = write!(io::stderr(), "\r{text}");
+            let _ = write!(io::stderr(), "\r{text}{}", " ".repeat(self.width - text.width()));
         }
     }
 }
@@ -55,7 +63,7 @@ impl Drop for ProgressLine {
 }
 
 fn put(to: &mut impl Write, text: &str) -> io::Result<()> {
-    match to.write_all(shown(text).as_bytes()).and_then(|()| to.flush()) {
+    match to.write_all(text.as_bytes()).and_then(|()| to.flush()) {
         Err(error) if error.kind() == ErrorKind::BrokenPipe => Ok(()),
         written => written,
     }

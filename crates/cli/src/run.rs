@@ -41,7 +41,7 @@ pub(crate) fn run(args: &RunArgs) -> Result<CommandResult, CommandResult> {
     let failed = report::applicable_failures(&timeline);
     let text = if args.json { report::run_json(&timeline) } else { told(&timeline, args, &failed) };
     let exit = if failed.is_empty() { Exit::Fine } else { Exit::Failed };
-    Ok(CommandResult { text, errors: String::new(), exit })
+    Ok(CommandResult { exit, ..CommandResult::fine(text) })
 }
 
 fn told(timeline: &Timeline, args: &RunArgs, failed: &[(u32, String)]) -> String {

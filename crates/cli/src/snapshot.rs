@@ -99,7 +99,7 @@ impl ClusterArgs {
             format!("    # {}", text::kraft_only(lang)),
             format!("    kafka-features.sh {to} describe >> cluster.txt 2>&1"),
             format!("    kafka-metadata-quorum.sh {to} describe --replication >> cluster.txt 2>&1"),
-            "\n    highwater before --describe cluster.txt".to_owned(),
+            "\n    highwater before cluster.txt".to_owned(),
         ]
         .join("\n")
     }

@@ -98,7 +98,7 @@ pub(crate) fn call_for_file(path: &str) -> String {
 }
 
 /// A path as a shell needs it: in quotes only if it has special characters.
-fn shell_word(path: &str) -> Cow<'_, str> {
+pub(crate) fn shell_word(path: &str) -> Cow<'_, str> {
     shlex::try_quote(path).unwrap_or(path.into())
 }
 

@@ -7,9 +7,14 @@ use crate::binary::{assert_fits, code, command, highwater};
 use crate::snapshot::replay;
 
 /// The files that the examples name.
-const FILES: [(&str, &str); 2] = [
+const FILES: [(&str, &str); 4] = [
     ("my.hw", "scenario my\ncluster brokers=3 kafka=4.4\ntopic t rf=3\nproduce a\nuntil acked a\n"),
-    ("topics.txt", include_str!("../../before/tests/cases/any-broker.txt")),
+    ("topics.txt", include_str!("../../before/tests/transcripts/empty-broker/in0.txt")),
+    ("quorum.txt", "LeaderId: 101\nCurrentVoters: [101,102,103]\nCurrentObservers: [1,2,3,4]\n"),
+    (
+        "plan.json",
+        r#"{"version":1,"partitions":[{"topic":"payments","partition":0,"replicas":[1,2,4]}]}"#,
+    ),
 ];
 
 /// The cluster that the examples name. The test puts its own server in that place.
@@ -95,7 +100,7 @@ fn every_command_has_examples_that_run() {
         let examples =
             Vec::from_iter(text.lines().filter_map(|line| line.trim().strip_prefix("highwater ")));
         let has_own = examples.iter().any(|example| example.starts_with(&path.join(" ")));
-        assert!(has_own || path == ["before"], "{path:?} has no example");
+        assert!(has_own, "{path:?} has no example");
         for example in examples {
             assert!(
                 example.contains(ADDRESS) || !example.contains("--bootstrap-server"),

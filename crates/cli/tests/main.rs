@@ -24,6 +24,7 @@ mod losses;
 mod mistakes;
 mod node_ids;
 mod pictures;
+mod questions;
 mod releases;
 mod settings;
 mod snapshot;

@@ -9,7 +9,13 @@ const PROGRAM: &str = env!("CARGO_BIN_EXE_highwater");
 
 /// What a terminal with so many columns receives.
 fn on_terminal(columns: usize, call: &str) -> String {
-    let line = format!("stty cols {columns} rows 24; LC_ALL=C '{PROGRAM}' {call}");
+    on_terminal_with("", columns, call)
+}
+
+fn on_terminal_with(variables: &str, columns: usize, call: &str) -> String {
+    let line = format!(
+        "stty cols {columns} rows 24; LC_ALL=C TERM=xterm NO_COLOR= {variables} '{PROGRAM}' {call}"
+    );
     let output =
         Command::new("script").args(["-qc", &line, "/dev/null"]).stdin(Stdio::null()).output();
     String::from_utf8(output.expect("`script` is installed").stdout).unwrap()
@@ -98,5 +104,20 @@ fn the_script_of_every_shell_asks_for_scenarios_and_releases() {
                 .unwrap();
             assert_eq!(String::from_utf8_lossy(&output.stdout).trim_end(), expected, "{shell}");
         }
+    }
+}
+
+#[test]
+fn a_verdict_has_colour_unless_that_is_turned_off() {
+    let snapshot =
+        concat!(env!("CARGO_MANIFEST_DIR"), "/../before/tests/transcripts/out-of-sync/in0.json");
+    let shown = |variables: &str, options: &str| {
+        on_terminal_with(variables, 80, &format!("before restart 1 '{snapshot}' {options}"))
+    };
+    let red_verdict = "\u{1b}[1m\u{1b}[31mDo not restart broker 1 now.\u{1b}[0m";
+    assert!(shown("", "").starts_with(red_verdict));
+    assert!(shown("", "--color always | cat").starts_with(red_verdict));
+    for plain in [shown("NO_COLOR=1", ""), shown("", "--color never"), shown("", "| cat")] {
+        assert!(plain.starts_with("Do not restart") && !plain.contains('\u{1b}'), "{plain:?}");
     }
 }

@@ -90,9 +90,9 @@ pub enum Wanted {
     Syntax(&'static str),
     /// An input within the size limits.
     SmallerInput,
-    /// Fewer lines that are not read.
+    /// An input within this limit.
     #[doc(hidden)]
-    FewerSkippedLines,
+    Within(Limit),
     /// The state in which the partition first appears.
     #[doc(hidden)]
     SameState { earlier_line: usize, is_in_earlier_input: bool },
@@ -114,6 +114,23 @@ pub enum Wanted {
     /// Topics instead of a reassignment plan.
     #[doc(hidden)]
     TopicsOfPlan,
+    /// Topics beside the output of the tool that was found.
+    #[doc(hidden)]
+    TopicsOfTool,
+}
+
+/// A limit on the size of the input.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+#[doc(hidden)]
+pub enum Limit {
+    Bytes,
+    Partitions,
+    Brokers,
+    SkippedLines,
+    /// Strimzi's `Kafka` and `KafkaNodePool` resources.
+    Resources,
+    /// The partitions that differ in their replicas, ISR or settings.
+    Simulations,
 }
 
 impl fmt::Display for Wanted {
@@ -122,7 +139,7 @@ impl fmt::Display for Wanted {
             Wanted::DescribedLine => {
                 "a line of `kafka-topics.sh --describe`, which begins with `Topic:`"
             }
-            Wanted::Topics | Wanted::TopicsOfSizes | Wanted::TopicsOfPlan => {
+            Wanted::Topics | Wanted::TopicsOfSizes | Wanted::TopicsOfPlan | Wanted::TopicsOfTool => {
                 "what `kafka-topics.sh --describe` or `kafka-configs.sh --describe` prints of a topic"
             }
             Wanted::Setting => "a setting such as `min.insync.replicas=2`",
@@ -141,7 +158,7 @@ impl fmt::Display for Wanted {
             Wanted::KcatPartition => "a whole partition line of kcat below its topic",
             Wanted::WholeRow => "a whole row (is the line wrapped or cut short?)",
             Wanted::Syntax(format) => return write!(f, "valid {format}"),
-            Wanted::SmallerInput | Wanted::FewerSkippedLines => "a smaller input",
+            Wanted::SmallerInput | Wanted::Within(_) => "a smaller input",
             Wanted::SameState { earlier_line, .. } => {
                 return write!(f, "each partition once, or in the same state as on line {earlier_line}");
             }

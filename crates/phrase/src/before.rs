@@ -216,6 +216,7 @@ messages! {
     invalid_racks(found) = BeforeInvalidRacks;
     unknown_broker(id) = BeforeUnknownBroker;
     invalid_option(found) = BeforeInvalidOption;
+    #[deprecated(note = "an error names the one limit that was exceeded")]
     too_large(megabytes, partitions, count) = BeforeTooLarge;
     expect_field(field) = BeforeExpectField;
     expect_number(field) = BeforeExpectNumber;

@@ -57,12 +57,6 @@ impl Throttle {
     pub fn used_in_sync(is_leader: bool, isr_size: usize) -> (Throttle, usize) {
         if is_leader { (Throttle::Leader, isr_size - 1) } else { (Throttle::Follower, 1) }
     }
-
-    /// Whether it applies only to the replicas that a topic lists. Source: `TopicConfigHandler`.
-    #[must_use]
-    pub fn needs_listed_replica(self) -> bool {
-        self != Throttle::Directory
-    }
 }
 
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]

@@ -2,6 +2,9 @@
 //!
 //! Source: `ReplicationQuotaManager`, `ReplicaManager.shouldLeaderThrottle`, `RemoteLeaderEndPoint.shouldFollowerThrottle`.
 
+#[doc(hidden)]
+pub mod settings;
+
 use crate::lag::Millis;
 
 const MINUTE: Millis = 60_000;

@@ -11,6 +11,7 @@ use super::messages::{Attachment, Check, InputError};
 pub(super) enum Change {
     #[default]
     None,
+    Restart,
     Plan,
     Minimum,
     Replace,
@@ -24,7 +25,8 @@ pub(super) struct Fields {
     pub(super) change: Change,
     pub(super) plan: String,
     pub(super) minimum: String,
-    pub(super) replaced: String,
+    /// The node that is restarted or replaced.
+    pub(super) node: String,
     pub(super) write_rates: String,
     pub(super) throttle: String,
     pub(super) bandwidth: String,
@@ -52,7 +54,7 @@ impl Fields {
             text: text.to_owned(),
             plan: plan.to_owned(),
             minimum: "3".to_owned(),
-            replaced: "1".to_owned(),
+            node: "1".to_owned(),
             change,
             ..Fields::default()
         }
@@ -82,10 +84,8 @@ impl Fields {
                 options.plan = Some(self.plan.clone());
             }
             Change::Minimum => options.set_min_isr = Some(minimum("minimum", &self.minimum, lang)?),
-            Change::Replace => {
-                let invalid = |_| InputError::new("brokers", copies::invalid_broker(lang));
-                options.replace = Some(self.replaced.trim().parse().map_err(invalid)?);
-            }
+            Change::Restart => options.restart = Some(self.node(lang)?),
+            Change::Replace => options.replace = Some(self.node(lang)?),
         }
         [options.throttle, options.bandwidth, options.free_space] =
             [&self.throttle, &self.bandwidth, &self.free_space]
@@ -101,6 +101,13 @@ impl Fields {
         options.controllers = self.voters(lang)?;
         options.down = down.to_vec();
         Ok(Check { lang, text: self.text.clone(), attachments: self.attachments.clone(), options })
+    }
+
+    fn node(&self, lang: Lang) -> Result<u32, InputError> {
+        self.node
+            .trim()
+            .parse()
+            .map_err(|_| InputError::new("brokers", copies::invalid_broker(lang)))
     }
 
     fn voters(&self, lang: Lang) -> Result<Option<Vec<u32>>, InputError> {

@@ -5,7 +5,7 @@ use std::rc::Rc;
 use highwater_before::files::examples;
 use highwater_before::standing::EventKind;
 use highwater_phrase::playground::Text;
-use highwater_phrase::{Lang, cluster as text, copies, files, grouped};
+use highwater_phrase::{Lang, checks, cluster as text, copies, files, grouped};
 use web_sys::{HtmlInputElement, HtmlSelectElement, HtmlTextAreaElement};
 use yew::prelude::*;
 
@@ -45,7 +45,7 @@ pub(super) fn Form(props: &FormProps) -> Html {
         Message::Attach(files)
     });
     let onpaste = send.filter_reform(move |event: Event| {
-        let file = large_paste(&event, lang)?;
+        let Some(file) = large_paste(&event, lang) else { return Some(Message::Pasting) };
         event.prevent_default();
         let area: HtmlTextAreaElement = event.target_unchecked_into();
         area.set_range_text("").ok()?;
@@ -193,6 +193,7 @@ impl FormProps {
             <fieldset>
                 <legend>{ text::change(lang) }</legend>
                 { radio(Change::None, text::no_change(lang)) }
+                { radio(Change::Restart, checks::restart_node(lang)) }
                 { radio(Change::Plan, text::reassign(lang)) }
                 { radio(Change::Minimum, text::set_minimum(lang)) }
                 { radio(Change::Replace, copies::replace(lang)) }
@@ -201,7 +202,9 @@ impl FormProps {
                 } else if fields.change == Change::Minimum {
                     { self.input("minimum", text::new_value(lang), "", &fields.minimum, |fields, value| fields.minimum = value) }
                 } else if fields.change == Change::Replace {
-                    { self.input("brokers", copies::broker_field(lang), "", &fields.replaced, |fields, value| fields.replaced = value) }
+                    { self.input("brokers", copies::broker_field(lang), "", &fields.node, |fields, value| fields.node = value) }
+                } else if fields.change == Change::Restart {
+                    { self.input("brokers", checks::node_field(lang), "", &fields.node, |fields, value| fields.node = value) }
                 }
                 <div class="pair">
                     { self.input("write-rate", copies::write_rate_field(lang), &copies::example(lang, "orders=5MB/s"), &fields.write_rates, |fields, value| fields.write_rates = value) }

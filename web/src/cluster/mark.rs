@@ -8,6 +8,8 @@ use yew::prelude::*;
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) enum Mark {
     Risk(Risk),
+    /// A check that warns, or a broker or rack that is out of sync. Losing that broker may do no further harm.
+    Warning,
     Down,
     TakenDown,
 }
@@ -19,6 +21,7 @@ impl Mark {
             Mark::Risk(Risk::Unknown) => "unknown",
             Mark::Risk(Risk::StopsWrites) => "stops-writes",
             Mark::Risk(Risk::LosesData) => "loses-data",
+            Mark::Warning => "warning",
             Mark::Down => "down",
             Mark::TakenDown => "taken-down",
         }
@@ -30,6 +33,7 @@ impl Mark {
             Mark::Risk(Risk::Unknown) => text::risk_unknown(lang),
             Mark::Risk(Risk::StopsWrites) => text::risk_outage(lang),
             Mark::Risk(Risk::LosesData) => text::risk_loss(lang),
+            Mark::Warning => text::lagging(lang),
             Mark::Down => text::down(lang),
             Mark::TakenDown => text::taken_down(lang),
         }
@@ -41,6 +45,7 @@ impl Mark {
             Mark::Risk(Risk::Unknown) => "M5 5.5a3 3 0 1 1 4.5 2.6Q8 9 8 10M8 13.5v.1",
             Mark::Risk(Risk::StopsWrites) => "M5.5 3.5v9m5-9v9",
             Mark::Risk(Risk::LosesData) => "M4 4l8 8m0-8l-8 8",
+            Mark::Warning => "M8 3v6M8 12.5v.1",
             Mark::Down => "M8 3v10M4 9l4 4l4-4",
             Mark::TakenDown => "M8 2v6M4.5 5a5 5 0 1 0 7 0",
         };

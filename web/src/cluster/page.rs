@@ -32,6 +32,8 @@ pub(super) enum Message {
     Attach(Vec<File>),
     /// What is left in the text area, and the paste.
     Pasted(String, File),
+    /// The next edit is a paste into the input.
+    Pasting,
     NotAttached(String),
     /// Checks the input, and moves to the answer or the invalid field.
     Submit,
@@ -87,6 +89,7 @@ pub(super) struct Page {
     explanation: Option<AttrValue>,
     download: Option<ObjectUrl>,
     moves_to_result: bool,
+    is_pasting: bool,
     /// Where the picture was when a broker was pressed. The text above the picture can change its height.
     picture_top: Option<f64>,
     send: Callback<Message>,
@@ -98,7 +101,11 @@ impl Component for Page {
 
     fn create(context: &Context<Self>) -> Page {
         let PageProps { lang, ref text, wants_example } = *context.props();
-        let change = if prefs::fragment() == "reassign" { Change::Plan } else { Change::None };
+        let change = match prefs::fragment().as_str() {
+            "reassign" => Change::Plan,
+            "restart" => Change::Restart,
+            _ => Change::None,
+        };
         let mut page = Page {
             lang,
             fields: Rc::new(Fields { text: text.clone(), change, ..Fields::default() }),
@@ -112,6 +119,7 @@ impl Component for Page {
             explanation: None,
             download: None,
             moves_to_result: false,
+            is_pasting: false,
             picture_top: None,
             send: context.link().callback(|message| message),
         };
@@ -128,7 +136,17 @@ impl Component for Page {
 
     fn update(&mut self, context: &Context<Self>, message: Message) -> bool {
         match message {
-            Message::Edit(change) => self.edit(change),
+            Message::Edit(change) => {
+                self.edit(change);
+                if std::mem::take(&mut self.is_pasting) {
+                    self.submit();
+                }
+            }
+            // Rendering now would reset the text area before the browser has pasted.
+            Message::Pasting => {
+                self.is_pasting = true;
+                return false;
+            }
             Message::Example(example) => {
                 if !self.is_example && !self.fields.is_empty() {
                     self.replaced = Some(self.fields.clone());
@@ -363,7 +381,7 @@ impl Page {
     }
 
     fn answer(&self) -> Html {
-        let lang = self.lang;
+        let (lang, is_restart) = (self.lang, self.fields.change == Change::Restart);
         // `highwater_answers::html` has escaped every text.
         let document = |html: &Option<AttrValue>| html.clone().map(Html::from_html_unchecked);
         html! {
@@ -372,7 +390,7 @@ impl Page {
                     <div class="overview">
                         { verdict::view(report, lang) }
                         if !report.brokers.is_empty() {
-                            <Picture {lang} {report} down={self.down.clone()} set_down={self.send.reform(Message::SetDown)} />
+                            <Picture key={is_restart.to_string()} {lang} {report} {is_restart} down={self.down.clone()} set_down={self.send.reform(Message::SetDown)} />
                         }
                     </div>
                     <p class="hint" data-testid="read">{ report.input.lines.join(" ") }</p>

@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 use std::rc::Rc;
 
-use highwater_before::cluster::{Broker, BrokerState, DiskUse, Question, Rack, Report};
+use highwater_before::cluster::{Broker, BrokerState, DiskUse, Question, Rack, Report, Risk};
 use highwater_input::units::format_size;
 use highwater_phrase::{Lang, checks, cluster as text, grouped};
 use highwater_protocol::sorting::InsertAll;
@@ -18,6 +18,8 @@ const MAX_CARDS: usize = 12;
 pub(super) struct PictureProps {
     pub(super) lang: Lang,
     pub(super) report: Rc<Report>,
+    /// Whether the marks begin as those for restarts.
+    pub(super) is_restart: bool,
     /// The brokers whose shutdown is simulated. The report can lag behind.
     pub(super) down: Vec<u32>,
     pub(super) set_down: Callback<Vec<u32>>,
@@ -26,7 +28,7 @@ pub(super) struct PictureProps {
 #[component]
 pub(super) fn Picture(props: &PictureProps) -> Html {
     let PictureProps { lang, ref report, .. } = *props;
-    let by_restart = use_state(|| false);
+    let by_restart = use_state(|| props.is_restart);
     let switch = |value: bool, label: String| {
         let (pressed, state) = (*by_restart == value, by_restart.clone());
         html! { <button type="button" aria-pressed={pressed.to_string()} onclick={move |_| state.set(value)}>{ label }</button> }
@@ -64,11 +66,13 @@ pub(super) fn Picture(props: &PictureProps) -> Html {
 
 impl PictureProps {
     fn mark(&self, broker: &Broker, by_restart: bool) -> Mark {
+        let risk = if by_restart { broker.restart } else { broker.loss };
         match broker.state {
             BrokerState::Down => Mark::Down,
             BrokerState::TakenDown => Mark::TakenDown,
             _ if self.down.contains(&broker.id) => Mark::TakenDown,
-            _ => Mark::Risk(if by_restart { broker.restart } else { broker.loss }),
+            BrokerState::Lagging if risk == Risk::Safe => Mark::Warning,
+            BrokerState::Up | BrokerState::Lagging => Mark::Risk(risk),
         }
     }
 
@@ -93,6 +97,7 @@ impl PictureProps {
             .filter(|broker| broker.state != BrokerState::Down)
             .map(|broker| broker.id)
             .collect();
+        let is_healthy = brokers.iter().all(|broker| broker.state == BrokerState::Up);
         let disabled = running.is_empty();
         let (pressed, onclick) = self.toggle(running);
         (!brokers.is_empty()).then(|| html! {
@@ -102,7 +107,7 @@ impl PictureProps {
                         <b>{ text::rack(self.lang, &rack.name) }</b>
                         // A rack's risk is that of a power loss, and says nothing about restarts.
                         if !by_restart && !disabled && !pressed {
-                            { Mark::Risk(rack.loss).badge(self.lang) }
+                            { if is_healthy || rack.loss != Risk::Safe { Mark::Risk(rack.loss) } else { Mark::Warning }.badge(self.lang) }
                         }
                     </button>
                 } else {
@@ -118,6 +123,7 @@ impl PictureProps {
         let (pressed, onclick) = self.toggle(vec![broker.id]);
         let is_compact = self.report.brokers.len() > MAX_CARDS;
         let load = match broker.state {
+            BrokerState::Lagging if mark == Mark::Warning => text::risk_safe(lang),
             BrokerState::Lagging => text::lagging(lang),
             _ => text::replicas(lang, grouped(broker.replicas as u64)),
         };

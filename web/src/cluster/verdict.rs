@@ -1,4 +1,4 @@
-//! The top of a report: the headline, and one row for each check.
+//! The top of a report: the headline, the next action, and one row for each check.
 
 use highwater_before::cluster::{Check, CheckStatus, Report, Risk};
 use highwater_phrase::{Lang, checks as text};
@@ -7,23 +7,39 @@ use yew::prelude::*;
 use super::mark::Mark;
 
 pub(super) fn view(report: &Report, lang: Lang) -> Html {
-    let headline = &report.headline;
-    let (answer, reasons) =
-        headline.split_at(headline.find(". ").map_or(headline.len(), |end| end + 1));
+    let (answer, reasons) = report.sentences.split_at(report.sentences.len().min(1));
+    let worst = report
+        .checks
+        .iter()
+        .map(|check| check.status)
+        .max()
+        .filter(|status| *status > CheckStatus::NotChecked);
+    let mark = mark_of(worst.unwrap_or(CheckStatus::Passed));
     html! {
         <div class="verdict">
-            <h2 class="headline" aria-live="polite">{ answer }<span>{ reasons }</span></h2>
+            <h2 class={classes!("headline", mark.class())} aria-live="polite">
+                { mark.symbol() }{ answer.concat() }<span>{ " " }{ reasons.join(" ") }</span>
+            </h2>
+            if let Some(next) = &report.next {
+                <p class="next"><b>{ text::next(lang) }{ ": " }</b>{ &next.text }</p>
+                { for next.command.iter().map(|command| super::guide::command(command, lang)) }
+            }
             <section class="checks" aria-label={text::title(lang)}>{ for report.checks.iter().map(|check| row(check, lang)) }</section>
         </div>
     }
 }
 
+fn mark_of(status: CheckStatus) -> Mark {
+    match status {
+        CheckStatus::Passed => Mark::Risk(Risk::Safe),
+        CheckStatus::NotChecked => Mark::Risk(Risk::Unknown),
+        CheckStatus::Warning => Mark::Warning,
+        CheckStatus::Failed => Mark::Risk(Risk::LosesData),
+    }
+}
+
 fn row(check: &Check, lang: Lang) -> Html {
-    let mark = Mark::Risk(match check.status {
-        CheckStatus::Passed => Risk::Safe,
-        CheckStatus::NotChecked => Risk::Unknown,
-        CheckStatus::Failed => Risk::LosesData,
-    });
+    let mark = mark_of(check.status);
     let name = format!("{:?}", check.name);
     html! {
         <details key={name.clone()} class={mark.class()} data-check={name.clone()}>

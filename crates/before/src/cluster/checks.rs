@@ -1,17 +1,23 @@
 //! The checks that answer the user's question. The headline, `passes` and `mustWait` follow from their results.
 
+use std::collections::BTreeSet;
+
 use highwater_kafka_text::paste::Doubt;
 use highwater_protocol::catch_up::CatchUp;
+use highwater_protocol::sorting::InsertAll;
 
 use super::copies::{Copies, Task};
 use super::groups::Group;
 use super::model::Coverage;
 use super::space::{Fit, Space};
-use super::{Analysis, CheckName, CheckStatus, Effect, Question, Risk};
+use super::{Analysis, BrokerState, CheckName, CheckStatus, Effect, Question, Risk};
 use crate::event_kind::EventKind;
 
 /// A copy that takes longer than 30 days fails its check.
 pub(super) const MAX_COPY_SECONDS: u128 = 30 * 86_400;
+
+/// A disk that fills within so many seconds is a warning.
+pub(super) const DAY: u128 = 86_400;
 
 /// What the user asks.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -27,6 +33,17 @@ fn status(fails: bool, has_input: bool) -> CheckStatus {
         (true, _) => CheckStatus::Failed,
         (false, true) => CheckStatus::Passed,
         (false, false) => CheckStatus::NotChecked,
+    }
+}
+
+/// The check that a finding can fail.
+fn check_of_finding(group: &Group) -> CheckName {
+    if group.claim.effect == Effect::LosesQuorum {
+        CheckName::Quorum
+    } else if group.claim.rack.is_some() {
+        CheckName::Racks
+    } else {
+        CheckName::Replicas
     }
 }
 
@@ -96,8 +113,86 @@ impl Analysis {
             (is_restart || self.asked == Asked::State)
                 .then(|| (CheckName::Throttles, self.check_throttles())),
         );
+        let has_racks = self.asked == Asked::Change
+            || self.asked == Asked::State && !self.model.racks().is_empty();
+        checks.extend(has_racks.then(|| (CheckName::Racks, self.check_racks())));
         checks.push((CheckName::Logs, self.check_logs()));
+        for (name, status) in &mut checks {
+            if self.warns(*name, *status) {
+                *status = CheckStatus::Warning.max(*status);
+            }
+        }
         checks
+    }
+
+    /// Whether a check has found something that is not healthy, even if the question's answer does not depend on it.
+    fn warns(&self, check: CheckName, status: CheckStatus) -> bool {
+        let (model, has_passed) = (&self.model, status == CheckStatus::Passed);
+        match check {
+            CheckName::Replicas => {
+                let is_unhealthy = self.tolerated_groups(check).next().is_some()
+                    || model.brokers.values().any(|node| node.state != BrokerState::Up)
+                    || self.change.as_ref().is_some_and(|change| !change.absent.is_empty());
+                has_passed && is_unhealthy
+            }
+            CheckName::Quorum => {
+                let has_voter_down =
+                    self.quorum.is_known && !self.quorum.voters.is_disjoint(&self.quorum.down);
+                has_voter_down
+                    || self.tolerated_groups(check).next().is_some()
+                    || model.quorum.has_unnamed_lagging_voter
+                    || has_passed && self.quorum.only_voter.is_some()
+            }
+            CheckName::DiskSpace => {
+                let fills = |space: &Space| {
+                    space.volume.seconds_left().is_some_and(|seconds| seconds < DAY)
+                };
+                !self.ephemeral_nodes().is_empty()
+                    || has_passed && self.copied.spaces.iter().any(fills)
+            }
+            CheckName::Throttles => has_passed && self.throttled_restarts().next().is_some(),
+            CheckName::CopyTime => has_passed && self.copied.copies.task == Task::Running,
+            CheckName::Racks => self.tolerated_groups(check).next().is_some(),
+            CheckName::Input | CheckName::Logs => false,
+        }
+    }
+
+    /// The nodes in question that lose their data when their pod is restarted.
+    pub(super) fn ephemeral_nodes(&self) -> Vec<u32> {
+        let mut nodes = self.model.ephemeral_nodes();
+        nodes.retain(|id| self.stopped_broker().is_none_or(|asked| asked == *id));
+        nodes
+    }
+
+    /// The findings that a check warns about, unless it fails.
+    pub(super) fn tolerated_groups(&self, check: CheckName) -> impl Iterator<Item = &Group> {
+        self.groups.iter().filter(move |group| {
+            let is_broken =
+                group.claim.question == Question::Now && group.claim.effect != Effect::Reassigning;
+            let is_relevant = match self.asked {
+                Asked::State => is_broken || group.risk() > Risk::Safe,
+                Asked::Replace(_) => is_broken || self.endangers(group),
+                Asked::Restart(_) | Asked::Change => is_broken,
+            };
+            is_relevant && check_of_finding(group) == check
+        })
+    }
+
+    /// The brokers in question that have no known rack.
+    pub(super) fn without_rack(&self) -> Vec<u32> {
+        let instances = self.change.as_ref().map_or(&self.instances, |change| &change.instances);
+        let ids = instances
+            .iter()
+            .flat_map(|instance| &instance.ids)
+            .filter(|id| self.model.rack(**id).is_none());
+        Vec::from_iter(ids.copied().insert_all::<BTreeSet<_>>())
+    }
+
+    fn check_racks(&self) -> CheckStatus {
+        let has_racks = self.without_rack().is_empty()
+            && self.model.partitions().next().is_some()
+            && !self.model.may_be_stale();
+        status(self.failing_groups(CheckName::Racks).next().is_some(), has_racks)
     }
 
     /// A check without input fails nothing.
@@ -106,7 +201,7 @@ impl Analysis {
     }
 
     fn is_doubted(&self, check: CheckName) -> bool {
-        self.model.paste.doubts.iter().any(|doubt| check_of(doubt) == check)
+        self.model.doubts.iter().any(|doubt| check_of(doubt) == check)
     }
 
     fn check_input(&self) -> CheckStatus {
@@ -146,23 +241,28 @@ impl Analysis {
     }
 
     fn check_quorum(&self) -> CheckStatus {
-        let paste = &self.model.paste;
+        let state = &self.model.quorum;
         let fails = self.is_doubted(CheckName::Quorum)
-            || paste.quorum_error.is_some()
+            || state.error.is_some()
             || self.failing_groups(CheckName::Quorum).next().is_some()
             || self
                 .restarted_controller()
                 .is_some_and(|id| self.quorum.restart_risk(&self.model, id) != Risk::Safe);
-        let is_observed = paste.has_current_voters
-            && (paste.has_voter_lag || paste.voters.len() == 1)
-            && !paste.has_unnamed_lagging_voter;
-        status(fails, is_observed && self.replaced_voter().is_none())
+        status(fails, self.is_quorum_observed() && self.replaced_voter().is_none())
+    }
+
+    /// Whether the input shows which voters are caught up.
+    pub(super) fn is_quorum_observed(&self) -> bool {
+        let state = &self.model.quorum;
+        !state.voters.is_empty()
+            && (state.has_voter_lag || state.voters.len() == 1)
+            && !state.has_unnamed_lagging_voter
     }
 
     fn check_logs(&self) -> CheckStatus {
         let paste = &self.model.paste;
         let has_unknown_line =
-            paste.doubts.iter().any(|doubt| matches!(doubt, Doubt::NotUnderstood { .. }));
+            self.model.doubts.iter().any(|doubt| matches!(doubt, Doubt::NotUnderstood { .. }));
         status(
             self.is_doubted(CheckName::Logs),
             paste.has_server_log && !has_unknown_line && !self.model.is_cut_short(),
@@ -200,7 +300,7 @@ impl Analysis {
             .filter(|id| self.quorum.is_known && self.quorum.voters.contains(id))
     }
 
-    /// The findings that fail the check of the replicas or of the quorum. Those about the stopped broker come first.
+    /// The findings that fail the check of the replicas, the racks or the quorum. Those about the stopped broker come first.
     pub(super) fn failing_groups(&self, check: CheckName) -> impl Iterator<Item = &Group> {
         let stops_broker = |group: &&Group| {
             group.is_about_restart()
@@ -208,8 +308,12 @@ impl Analysis {
                 && self.stopped_broker().is_some_and(|id| group.brokers.contains(&id))
         };
         let fails = |group: &&Group| match self.asked {
-            Asked::Restart(_) => false,
-            Asked::State | Asked::Replace(_) => self.endangers(group),
+            Asked::Restart(_) | Asked::Replace(_) => self
+                .copied
+                .copies
+                .replaced()
+                .is_some_and(|id| self.endangers(group) && self.concerns(group, id)),
+            Asked::State => self.endangers(group),
             Asked::Change => match group.claim.question {
                 Question::Now => {
                     group.claim.effect == Effect::LosesQuorum && group.claim.is_certain
@@ -219,9 +323,17 @@ impl Analysis {
         };
         let others = self.groups.iter().filter(move |group| !stops_broker(group)).filter(fails);
         let all = self.groups.iter().filter(stops_broker).chain(others);
-        all.filter(move |group| {
-            (group.claim.effect == Effect::LosesQuorum) == (check == CheckName::Quorum)
-        })
+        all.filter(move |group| check_of_finding(group) == check)
+    }
+
+    /// Whether a finding is about the quorum, or about a partition that has a replica on this broker.
+    fn concerns(&self, group: &Group, broker: u32) -> bool {
+        let has_replica = |&(topic, number): &(usize, u32)| {
+            self.model.topics[topic]
+                .partition(number)
+                .is_none_or(|partition| partition.replicas.contains(&broker))
+        };
+        group.partitions.is_empty() || group.partitions.iter().any(has_replica)
     }
 
     /// Whether partitions are unavailable, or a single fault can do lasting harm.

@@ -16,7 +16,7 @@ pub(super) struct LowMinimum {
 impl Analysis {
     pub(super) fn low_cluster_minimum(&self) -> Option<LowMinimum> {
         let (model, topics) = (&self.model, &self.model.topics);
-        let mut settings = model.paste.broker_settings.iter();
+        let mut settings = model.settings.by_node.iter();
         let (.., value) = settings.find(|(broker, name, _)| broker.is_none() && name == MIN_ISR)?;
         let current: u8 = value.parse().ok()?;
         let inheriting =
@@ -28,7 +28,7 @@ impl Analysis {
         let recommended = raised.clone().map(|(value, _)| value).min()?;
         let passed = raised.filter(|change| *change == (recommended, Readiness::Ready)).count();
         // Only a snapshot has every topic. The change also empties the ELR of every partition, so all must be in sync.
-        let is_ready = model.paste.taken_at.is_some()
+        let is_ready = model.release.is_from_snapshot
             && model.is_reliable()
             && self.groups(Question::Now).next().is_none()
             && passed == topics.iter().filter(|topic| !topic.overrides_min_isr).count();

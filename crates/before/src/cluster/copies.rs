@@ -12,7 +12,7 @@ use highwater_protocol::throttle::stalling_write_rate;
 use super::model::Model;
 use super::simulator::Targets;
 pub(super) use limits::Limits;
-use replicas::is_catching_up;
+use replicas::has_backlog;
 
 const MB: Bytes = 1_000_000;
 
@@ -81,7 +81,7 @@ impl Copies {
             let DescribedPartition { number, replicas, adding, removing, .. } = partition;
             let is_moving = || {
                 !adding.is_empty()
-                    || replicas.iter().any(|id| is_catching_up(model, partition, *id))
+                    || replicas.iter().any(|id| has_backlog(model, topic, partition, *id))
                     || !model.disks.is_empty() && model.facts(topic, *number).has_future_log()
             };
             if let Some(target) = plan.get(&topic).and_then(|targets| targets.get(number)) {

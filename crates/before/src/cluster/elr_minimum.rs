@@ -2,7 +2,8 @@
 
 use std::collections::BTreeSet;
 
-use highwater_kafka_text::paste::{MIN_ISR, Paste, PastedTopic};
+use highwater_kafka_text::paste::inventory::Inventory;
+use highwater_kafka_text::paste::{MIN_ISR, PastedTopic};
 use highwater_protocol::control::configs::{DEFAULT_MIN_ISR, elr_safety_records};
 use highwater_protocol::sorting::InsertAll;
 
@@ -23,24 +24,23 @@ pub(super) struct MinimumAtRisk {
 }
 
 impl MinimumAtRisk {
-    /// `from_files` has the node id, name and value of the settings in properties files.
     pub(super) fn find(
-        paste: &Paste,
+        inventory: &Inventory,
         topics: &[PastedTopic],
-        from_files: &[(u32, String, String)],
         brokers: &[u32],
         voters: &BTreeSet<u32>,
     ) -> Option<MinimumAtRisk> {
-        let reported = paste.broker_settings.iter().map(|(id, name, value)| (*id, name, value));
-        let settings =
-            reported.chain(from_files.iter().map(|(id, name, value)| (Some(*id), name, value)));
+        let settings = inventory.settings(|_, _| true);
         let minimums = Vec::from_iter(
-            settings.filter_map(|(id, name, value)| Some((id, minimum(name, value)?))),
+            settings
+                .by_node
+                .iter()
+                .filter_map(|(id, name, value)| Some((*id, minimum(name, value)?))),
         );
         let values_of = |node: Option<u32>| {
             minimums.iter().filter(move |(id, _)| *id == node).map(|(_, value)| *value)
         };
-        let is_dynamic = |id: &u32| paste.with_dynamic_min_isr.contains(id);
+        let is_dynamic = |id: &u32| settings.with_dynamic_min_isr.contains(id);
 
         // A cluster-wide value already overrides the brokers' properties, but not their dynamic settings.
         let cluster = values_of(None).min();
@@ -63,7 +63,7 @@ impl MinimumAtRisk {
         let with_elr = records.set_cluster.or(cluster).filter(|with_elr| *with_elr < value)?;
 
         // Properties files alone don't show that their value is in effect.
-        let is_in_effect = paste.defaults.contains(&(MIN_ISR.to_owned(), value.to_string()));
+        let is_in_effect = settings.defaults.contains(&(MIN_ISR.to_owned(), value.to_string()));
         let are_all_known =
             with_own.filter(|id| values_of(Some(**id)).next().is_some()).count() == brokers.len();
         let inheriting = topics.iter().filter(|topic| {

@@ -2,7 +2,7 @@
 
 use highwater_kafka_text::Wanted;
 use highwater_kafka_text::paste::OtherFile;
-use highwater_phrase::{Lang, before as text, copies};
+use highwater_phrase::{Lang, before as text, checks, copies};
 
 use crate::Objection;
 
@@ -30,6 +30,12 @@ pub enum Error {
     /// A write rate names a topic that the description lacks.
     #[doc(hidden)]
     UnknownTopic(String),
+    /// An option names a node that neither the description nor the quorum has.
+    #[doc(hidden)]
+    UnknownNode(u32),
+    /// The broker that is to be replaced is a separate controller.
+    #[doc(hidden)]
+    ReplacedController(u32),
 }
 
 impl From<Objection> for Error {
@@ -58,6 +64,8 @@ impl Error {
             Error::Contradiction => text::contradiction(lang),
             Error::Racks(found) => text::invalid_racks(lang, found),
             Error::UnknownBroker(id) => text::unknown_broker(lang, id),
+            Error::UnknownNode(id) => checks::unknown_node(lang, id),
+            Error::ReplacedController(id) => checks::replaced_controller(lang, id),
             Error::Option(found) => text::invalid_option(lang, found),
             Error::Quantity { option, found, example } => {
                 copies::invalid_quantity(lang, option, example, found)
@@ -99,7 +107,9 @@ impl Error {
             Error::Input(_) | Error::OtherFile(_) => "description",
             Error::Version(_) | Error::Contradiction => "kafka",
             Error::Racks(_) => "racks",
-            Error::UnknownBroker(_) => "brokers",
+            Error::UnknownBroker(_) | Error::UnknownNode(_) | Error::ReplacedController(_) => {
+                "brokers"
+            }
             Error::Option(_) => "options",
             Error::Quantity { option, .. } => option,
             Error::UnknownTopic(_) => "write-rate",

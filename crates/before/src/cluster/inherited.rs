@@ -5,7 +5,8 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use highwater_kafka_text::paste::{Paste, PastedTopic};
+use highwater_kafka_text::paste::PastedTopic;
+use highwater_kafka_text::paste::inventory::BrokerSettings;
 
 /// One setting on all brokers.
 pub(super) struct Inherited {
@@ -20,10 +21,10 @@ pub(super) struct Inherited {
 }
 
 impl Inherited {
-    pub(super) fn new(name: &'static str, paste: &Paste, running: &[u32]) -> Inherited {
+    pub(super) fn new(name: &'static str, settings: &BrokerSettings, running: &[u32]) -> Inherited {
         let mut brokers: BTreeMap<String, BTreeSet<u32>> = BTreeMap::new();
         let mut owners = BTreeSet::new();
-        for (owner, _, value) in paste.broker_settings.iter().filter(|(_, key, _)| key == name) {
+        for (owner, _, value) in settings.by_node.iter().filter(|(_, key, _)| key == name) {
             brokers.entry(value.to_lowercase()).or_default().extend(owner);
             owners.insert(*owner);
         }
@@ -71,7 +72,7 @@ impl Inherited {
     pub(super) fn values<'a>(
         &'a self,
         topic: &'a PastedTopic,
-        paste: &'a Paste,
+        settings: &'a BrokerSettings,
     ) -> (Vec<&'a str>, bool) {
         if let Some(values) = self.controller_values(topic) {
             let is_all = !values.is_empty()
@@ -82,8 +83,8 @@ impl Inherited {
         if !shown.is_empty() {
             return (shown.into_iter().chain(self.other_values(topic)).collect(), true);
         }
-        let has_default = !self.values_in(&paste.defaults).is_empty();
-        let inherited = self.values_in(paste.defaults.iter().chain(&paste.broker_overrides));
+        let has_default = !self.values_in(&settings.defaults).is_empty();
+        let inherited = self.values_in(settings.defaults.iter().chain(&settings.overrides));
         (inherited, has_default && topic.lists_configs)
     }
 

@@ -95,14 +95,12 @@ pub fn analyze(
     let paste = paste::read(text).map_err(|error| {
         paste::other_file(text).map_or(Objection::Description(error).into(), Error::OtherFile)
     })?;
-    Analysis::of_paste(paste, &[], options, progress)
+    Analysis::of_paste(paste, options, progress)
 }
 
 impl Analysis {
-    /// `broker_settings` has the broker id, name and value of settings from other files.
     pub(crate) fn of_paste(
-        paste: Paste,
-        broker_settings: &[(u32, String, String)],
+        mut paste: Paste,
         options: &Options,
         progress: &mut dyn FnMut(Progress),
     ) -> Result<Analysis, Error> {
@@ -129,20 +127,21 @@ impl Analysis {
             faults.retain(|kind| *kind != excluded);
         }
         let versions = versions::allowed(&paste, options, change.is_some())?;
-        let mut model = Model::new(paste, broker_settings, options, &versions)?;
-        model.set_racks(&options.racks)?;
+        model::typed::add_options(&mut paste.inventory, options)?;
+        let mut model = Model::new(paste, options, &versions)?;
         model.take_down(&options.down);
         model.load = load::Load::new(&model, options, directories)?;
-        let voters = model.voters(options.controllers.as_deref());
-        let restarted = options.restart.filter(|id| !voters.contains(id));
-        if let Some(id) = options
-            .down
-            .iter()
-            .chain(&restarted)
-            .chain(&options.replace)
-            .find(|id| !model.brokers.contains_key(id))
+        let voters = model.voters();
+        let stopped = options.down.iter().chain(&options.restart).filter(|id| !voters.contains(id));
+        if let Some(id) = stopped.chain(&options.replace).find(|id| !model.brokers.contains_key(id))
         {
-            return Err(Error::UnknownBroker(*id));
+            return Err(if voters.contains(id) {
+                Error::ReplacedController(*id)
+            } else if model.quorum.voters.is_empty() {
+                Error::UnknownBroker(*id)
+            } else {
+                Error::UnknownNode(*id)
+            });
         }
         Ok(Analysis::run(
             model,
@@ -151,6 +150,13 @@ impl Analysis {
             options,
             progress,
         )?)
+    }
+
+    /// The facts that the answer rests on.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn inventory(&self) -> &paste::inventory::Inventory {
+        &self.model.inventory
     }
 
     /// An analysis with no options but these.
@@ -165,7 +171,7 @@ impl Analysis {
             .map_or_else(|| versions::in_text(&paste, change.is_some()), |one| vec![one.into()]);
         let options = Options::default();
         Analysis::run(
-            Model::new(paste, &[], &options, &versions)?,
+            Model::new(paste, &options, &versions)?,
             Simulator::new(versions, faults.to_vec()),
             change,
             &options,
@@ -223,7 +229,7 @@ impl Analysis {
         if let Some(change) = &mut change {
             change.collect(&model, &mut simulator, &mut collector)?;
         }
-        let quorum = Quorum::new(&model, options.controllers.as_deref(), &simulator.versions);
+        let quorum = Quorum::new(&model, &options.down, &simulator.versions);
         let mut groups = collector.finish();
         groups.extend(quorum.findings(&model));
         groups.sort_shared_by(|a, b| {
@@ -246,6 +252,14 @@ impl Analysis {
             (Some(change), _) => (Asked::Change, Copies::new(&model, Task::Plan, &change.targets)),
             (None, Some(id)) => {
                 (Asked::Replace(id), Copies::new(&model, Task::Replace(id), &no_plan))
+            }
+            // A pod with ephemeral storage comes back empty.
+            (None, None)
+                if let Some(id) = options
+                    .restart
+                    .filter(|id| model.brokers.contains_key(id) && model.is_ephemeral(*id)) =>
+            {
+                (Asked::Restart(id), Copies::new(&model, Task::Replace(id), &no_plan))
             }
             (None, None) => (options.restart.map_or(Asked::State, Asked::Restart), running),
         };

@@ -1,17 +1,25 @@
 //! The cluster that a paste and the options describe: its topics, and the state and rack of each broker.
 
+mod brokers;
 pub(super) mod contradictions;
 mod disks;
 pub(super) mod facts;
+mod outdated;
 mod racks;
 mod reliability;
 mod silent_brokers;
 pub(super) mod throttles;
+pub(super) mod typed;
 mod undescribed;
+mod volumes;
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 
+use highwater_kafka_text::described::Limit;
+use highwater_kafka_text::paste::inventory::{
+    BrokerSettings, Inventory, QuorumState, ReleaseFacts, Volume,
+};
 use highwater_kafka_text::paste::{Doubt, MAX_PARTITIONS, MIN_ISR, Paste, PastedTopic, UNCLEAN};
 use highwater_kafka_text::{DescribedPartition, DescriptionError, Wanted};
 use highwater_protocol::KafkaVersion;
@@ -26,13 +34,27 @@ use super::versions::is_elr_preview;
 use super::{BrokerState, Options};
 use crate::objection::{MAX_CLUSTER_SIZE, Objection};
 use crate::shape::{Layout, MAX_BROKERS, Size, intersection, slots_where};
+pub(super) use brokers::Node;
 
 /// The replication factor of a topic of which only settings are known.
 const ASSUMED_REPLICAS: u32 = 3;
 
+#[derive(Default)]
 pub(super) struct Model {
-    /// Everything but the topics.
+    /// What was read and skipped. Its topics and its inventory have been taken out.
     pub(super) paste: Paste,
+    pub(super) inventory: Inventory,
+    pub(super) quorum: QuorumState,
+    pub(super) release: ReleaseFacts,
+    pub(super) settings: BrokerSettings,
+    /// Why the input supports no all-clear.
+    pub(super) doubts: BTreeSet<Doubt>,
+    /// The nodes that a tool could not reach.
+    pub(super) unreachable: BTreeSet<u32>,
+    /// The racks of the brokers that only a definition of the cluster has.
+    configured_racks: BTreeMap<u32, Rc<str>>,
+    /// What a definition of the cluster gives each broker and controller.
+    volumes: BTreeMap<u32, Vec<Volume>>,
     pub(super) load: Load,
     pub(super) topics: Vec<Topic>,
     /// The partitions that are named but not described, each with the brokers that are known to have its log.
@@ -83,31 +105,11 @@ pub(super) enum Coverage {
     SettingsOnly,
 }
 
-pub(super) struct Node {
-    pub(super) rack: Option<Rc<str>>,
-    pub(super) state: BrokerState,
-    pub(super) replicas: usize,
-    pub(super) leaders: usize,
-    /// Its place in the order of appearance, which breaks ties regardless of ids.
-    pub(super) rank: usize,
-    /// Whether it is in the ISR of a partition with a leader, or listed as running.
-    pub(super) is_seen: bool,
-    /// Whether a reassignment is still copying a replica to it.
-    pub(super) is_being_added: bool,
-    is_out_of_sync: bool,
-}
-
-impl Node {
-    pub(super) fn is_running(&self) -> bool {
-        self.state < BrokerState::Down
-    }
-}
-
-pub(super) fn too_large() -> Objection {
+pub(super) fn too_large(limit: Limit) -> Objection {
     Objection::Description(DescriptionError {
         line: 1,
         found: String::new(),
-        wanted: Wanted::SmallerInput,
+        wanted: Wanted::Within(limit),
     })
 }
 
@@ -121,48 +123,24 @@ fn healthy(number: u32, replicas: Vec<u32>) -> DescribedPartition {
     }
 }
 
-/// The first list of unknown origin that names some of the brokers that seem to run, but not all.
-fn may_list_brokers(paste: &Paste, running: &[u32]) -> Option<Doubt> {
-    let (line, ids) = paste.unexplained_lists.iter().find(|(_, ids)| {
-        let named = ids.iter().filter(|id| running.binary_search(id).is_ok()).count();
-        (1..running.len()).contains(&named)
-    })?;
-    let lacking = running.iter().copied().filter(|id| !ids.contains(id));
-    Some(Doubt::MayListBrokers(*line, lacking.collect()))
-}
-
 impl Model {
+    /// The inventory has the typed options already.
     pub(super) fn new(
         mut paste: Paste,
-        broker_settings: &[(u32, String, String)],
         options: &Options,
         versions: &[KafkaVersion],
     ) -> Result<Model, Objection> {
-        let mut topics = std::mem::take(&mut paste.topics);
+        let (mut topics, inventory) =
+            (std::mem::take(&mut paste.topics), std::mem::take(&mut paste.inventory));
         let size = |topic: &PastedTopic| match topic.described.partitions.len() {
             0 => u64::from(topic.partition_count.unwrap_or(1)),
             listed => listed as u64,
         };
         if topics.iter().map(size).sum::<u64>() > MAX_PARTITIONS as u64 {
-            return Err(too_large());
+            return Err(too_large(Limit::Partitions));
         }
-        let mut model = Model {
-            paste,
-            topics: Vec::new(),
-            undescribed: BTreeMap::new(),
-            load: Load::default(),
-            brokers: BTreeMap::new(),
-            lists_all_brokers: false,
-            disks: BTreeMap::new(),
-            cordons: Vec::new(),
-            throttles: Default::default(),
-            contradictions: Vec::new(),
-            observers: BTreeSet::new(),
-            differing: BTreeMap::new(),
-            assumes_agreement: false,
-            has_separate_controllers: false,
-            minimum_at_risk: None,
-        };
+        let (quorum, release) = (inventory.quorum(), inventory.release());
+        let mut model = Model { paste, inventory, quorum, release, ..Model::default() };
         for topic in &mut topics {
             model.observers.extend(topic.observers.iter().map(|(_, id)| id));
             for partition in &mut topic.described.partitions {
@@ -173,45 +151,33 @@ impl Model {
                 model.count(partition);
             }
         }
-        model.set_states();
-        if model.brokers.len() > MAX_CLUSTER_SIZE {
-            return Err(too_large());
-        }
+        let named = options.down.iter().chain(&options.restart).chain(&options.replace);
+        model.set_states(named.copied());
         model.mark_silent_brokers();
-        for (id, name, value) in
-            broker_settings.iter().filter(|(id, ..)| model.brokers.contains_key(id))
-        {
-            model.paste.add_broker_setting(*id, name, value);
+        model.set_racks();
+        if model.brokers.len() > MAX_CLUSTER_SIZE {
+            return Err(too_large(Limit::Brokers));
         }
-        let mut separate = model.voters(options.controllers.as_deref());
-        let lacks_voters =
-            separate.is_empty() && options.controllers.is_none() && !model.brokers.is_empty();
-        model.paste.doubts.extend(
-            (lacks_voters && model.paste.has_combined_nodes).then_some(Doubt::UnknownVoters),
-        );
-        separate.retain(|id| !model.brokers.contains_key(id));
-        for (id, name, value) in
-            broker_settings.iter().filter(|(id, name, _)| separate.contains(id) && name == UNCLEAN)
-        {
-            model.paste.add_broker_setting(*id, name, value);
-        }
+        let voters = model.voters();
+        let is_separate = |id: &u32| voters.contains(id) && !model.brokers.contains_key(id);
+        model.settings = model.inventory.settings(|id, name| {
+            model.brokers.contains_key(&id) || name == UNCLEAN && is_separate(&id)
+        });
+        let is_typed_separate = voters.is_empty() && model.quorum.typed_voters.is_some();
         model.has_separate_controllers = versions.iter().any(|kafka| !kafka.uses_zookeeper())
-            && (!separate.is_empty() || options.controllers.as_ref().is_some_and(Vec::is_empty));
-        let is_preview = is_elr_preview(&model.paste, versions);
+            && (voters.iter().any(is_separate) || is_typed_separate);
+        let is_preview = is_elr_preview(&model.release, versions);
         if is_preview || versions.iter().any(|kafka| !kafka.uses_zookeeper() && !kafka.has_elr()) {
-            let (brokers, voters) =
-                (model.ids(|_| true), model.voters(options.controllers.as_deref()));
             model.minimum_at_risk =
-                MinimumAtRisk::find(&model.paste, &topics, broker_settings, &brokers, &voters);
+                MinimumAtRisk::find(&model.inventory, &topics, &model.ids(|_| true), &voters);
         }
         if let Some(minimum) = model.minimum_at_risk.as_ref().filter(|_| is_preview) {
             minimum.lower(&mut topics);
         }
+        model.find_outdated(&topics, options);
         let running = model.ids(Node::is_running);
-        model.paste.doubts.extend(may_list_brokers(&model.paste, &running));
-
         let [min_isr, unclean] =
-            [MIN_ISR, UNCLEAN].map(|name| Inherited::new(name, &model.paste, &running));
+            [MIN_ISR, UNCLEAN].map(|name| Inherited::new(name, &model.settings, &running));
         let unclean = match model.has_separate_controllers {
             true => unclean.decided_by_controller(|id| model.brokers.contains_key(&id)),
             false => unclean,
@@ -232,63 +198,9 @@ impl Model {
             model.topics.push(topic);
         }
         model.find_undescribed();
-        model.read_inventory();
+        model.read_inventory(versions);
+        model.contradictions.extend(model.against_options(options));
         Ok(model)
-    }
-
-    fn node(&mut self, id: u32) -> &mut Node {
-        let rank = self.brokers.len();
-        self.brokers.entry(id).or_insert(Node {
-            rack: None,
-            state: BrokerState::Up,
-            replicas: 0,
-            leaders: 0,
-            rank,
-            is_seen: false,
-            is_being_added: false,
-            is_out_of_sync: false,
-        })
-    }
-
-    fn count(&mut self, partition: &DescribedPartition) {
-        for id in &partition.replicas {
-            let node = self.node(*id);
-            let is_in_sync = partition.leader.is_some() && partition.isr.contains(id);
-            node.replicas += 1;
-            node.leaders += usize::from(partition.leader == Some(*id));
-            node.is_seen |= is_in_sync;
-            let is_being_added = partition.leader.is_some() && partition.adding.contains(id);
-            node.is_out_of_sync |= !is_in_sync && !is_being_added;
-            node.is_being_added |= !is_in_sync && is_being_added;
-        }
-    }
-
-    fn set_states(&mut self) {
-        for (id, listed) in self.paste.brokers.clone() {
-            let answers = !self.paste.unreachable.contains(&id);
-            let node = self.node(id);
-            node.rack = listed.rack.map(Rc::from);
-            node.is_seen |= listed.is_running.unwrap_or(answers);
-        }
-        for (id, node) in &mut self.brokers {
-            let listed = self.paste.brokers.get(id).and_then(|broker| broker.is_running);
-            let seems_to_run =
-                !self.paste.lists_running_brokers && (node.is_seen || node.is_being_added);
-            node.state =
-                match listed.unwrap_or(seems_to_run) && !self.paste.unreachable.contains(id) {
-                    false => BrokerState::Down,
-                    true if node.is_out_of_sync => BrokerState::Lagging,
-                    true => BrokerState::Up,
-                };
-        }
-    }
-
-    pub(super) fn take_down(&mut self, ids: &[u32]) {
-        for (_, node) in
-            self.brokers.iter_mut().filter(|(id, node)| ids.contains(id) && node.is_running())
-        {
-            node.state = BrokerState::TakenDown;
-        }
     }
 
     fn topic(
@@ -312,7 +224,7 @@ impl Model {
         // A topic with one replica can inherit the minimum that is meant for larger ones.
         let max_min_isr = replicas.max(self.brokers.len().clamp(1, 2)) as u8;
         let settings =
-            Rc::new(Settings::of(&pasted, &self.paste, inherited, options, max_min_isr)?);
+            Rc::new(Settings::of(&pasted, &self.settings, inherited, options, max_min_isr)?);
         let is_compacted = pasted.described.name.starts_with("__")
             || own_settings(&pasted)
                 .any(|(name, value)| name == "cleanup.policy" && value.contains("compact"));
@@ -348,24 +260,13 @@ impl Model {
         })
     }
 
-    /// The voters that were typed, or that the input gives. Of static lists that differ, the shortest with a broker in it counts.
-    pub(super) fn voters(&self, typed: Option<&[u32]>) -> BTreeSet<u32> {
-        if let Some(ids) = typed {
-            return ids.iter().copied().collect();
-        }
-        let paste = &self.paste;
+    /// The voters that the quorum lists, or else the typed ones. Of static lists that differ, the shortest with a broker in it counts.
+    pub(super) fn voters(&self) -> BTreeSet<u32> {
+        let QuorumState { voters, typed_voters, configured_voters, .. } = &self.quorum;
         let has_broker = |ids: &BTreeSet<u32>| ids.iter().any(|id| self.brokers.contains_key(id));
-        let fewest = paste.static_voters.iter().min_by_key(|ids| (!has_broker(ids), ids.len()));
-        fewest.filter(|_| !paste.has_current_voters).unwrap_or(&paste.voters).clone()
-    }
-
-    /// Whether a broker runs, or the input can't show that it is down. A broker that is only in the typed racks is unknown.
-    pub(super) fn may_run(&self, id: u32) -> bool {
-        let is_known = |node: &&Node| node.is_seen || node.replicas > 0 || !node.is_running();
-        match self.brokers.get(&id).filter(is_known) {
-            Some(node) => node.is_running(),
-            None => !self.lists_all_brokers && !self.is_silent(id),
-        }
+        let fewest = configured_voters.iter().min_by_key(|ids| (!has_broker(ids), ids.len()));
+        let mut sources = [Some(voters), typed_voters.as_ref(), fewest].into_iter().flatten();
+        sources.find(|ids| !ids.is_empty()).cloned().unwrap_or_default()
     }
 
     /// The partitions whose state was read, each after the index of its topic.
@@ -374,14 +275,6 @@ impl Model {
         topics.flat_map(|(index, topic)| {
             topic.partitions.iter().map(move |partition| (index, partition))
         })
-    }
-
-    pub(super) fn rack(&self, id: u32) -> Option<&Rc<str>> {
-        self.brokers.get(&id)?.rack.as_ref()
-    }
-
-    pub(super) fn ids(&self, predicate: impl Fn(&Node) -> bool) -> Vec<u32> {
-        self.brokers.iter().filter(|(_, node)| predicate(node)).map(|(id, _)| *id).collect()
     }
 
     /// Marks the brokers of a layout that don't run.

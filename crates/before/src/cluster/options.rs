@@ -21,7 +21,7 @@ pub struct Options {
     pub min_isr: Option<u8>,
     /// Likewise `unclean.leader.election.enable`.
     pub unclean: Option<bool>,
-    /// Racks as typed: `1=a,2=b` or `1,2=a 3,4=b`. They override those in the text.
+    /// Racks as typed: `1=a,2=b` or `1,2=a 3,4=b`. They can rename those in the text, but not regroup the brokers.
     pub racks: String,
     /// The node ids of the quorum's voters. An empty list means that no broker is one.
     pub controllers: Option<Vec<u32>>,
@@ -50,6 +50,13 @@ pub struct Options {
     /// That of a replaced broker, and of those for which the text has none.
     #[doc(hidden)]
     pub free_space: Option<String>,
+}
+
+impl Options {
+    /// Whether the question is about a restart, a replacement, a plan or a setting.
+    pub(super) fn has_planned_change(&self) -> bool {
+        self.restart.or(self.replace).is_some() || self.plan.is_some() || self.set_min_isr.is_some()
+    }
 }
 
 /// How far an analysis is. `total` is constant during one.

@@ -75,7 +75,7 @@ impl Analysis {
 
     /// A scenario has one finalized level, but a cluster can raise `metadata.version` and leave these features behind.
     fn raised_features(&self, kafka: KafkaVersion) -> Vec<&'static str> {
-        let Features { group, transaction, .. } = self.model.paste.features;
+        let Features { group, transaction, .. } = self.model.release.features;
         let raises_group = group == Some(0) && kafka.has(Rule::ConsumerProtocol);
         let raises_transaction =
             matches!(transaction, Some(0 | 1)) && kafka.has(Rule::EpochPerTransaction);
@@ -108,7 +108,7 @@ impl Analysis {
         let cluster = OwnCluster {
             brokers: self.playground_brokers(&replicas).into_iter().map(broker).collect(),
             voters: self.voter_count().unwrap_or(ASSUMED_VOTERS),
-            has_static_voters: model.paste.features.kraft == Some(0) && !kafka.uses_zookeeper(),
+            has_static_voters: model.release.features.kraft == Some(0) && !kafka.uses_zookeeper(),
             kafka,
         };
         let (min_isr, unclean) = (&topic.settings.min_isr, &topic.settings.unclean);

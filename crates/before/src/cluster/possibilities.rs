@@ -2,7 +2,8 @@
 
 use std::collections::BTreeSet;
 
-use highwater_kafka_text::paste::{Paste, PastedTopic};
+use highwater_kafka_text::paste::PastedTopic;
+use highwater_kafka_text::paste::inventory::BrokerSettings;
 use highwater_protocol::KafkaVersion;
 use highwater_protocol::sorting::{InsertAll, SharedSort};
 
@@ -22,7 +23,7 @@ impl Settings {
     /// An unknown minimum can be anything up to `max_min_isr`.
     pub(super) fn of(
         topic: &PastedTopic,
-        paste: &Paste,
+        of_brokers: &BrokerSettings,
         [inherited_min_isr, inherited_unclean]: &[Inherited; 2],
         options: &Options,
         max_min_isr: u8,
@@ -30,7 +31,7 @@ impl Settings {
         let invalid = |value: &str| {
             Objection::BadMinimum(topic.described.name.clone(), value.chars().take(60).collect())
         };
-        let (values, is_all) = inherited_min_isr.values(topic, paste);
+        let (values, is_all) = inherited_min_isr.values(topic, of_brokers);
         let parse = |value: &str| {
             value.parse::<u8>().ok().filter(|count| *count > 0).ok_or_else(|| invalid(value))
         };
@@ -38,7 +39,7 @@ impl Settings {
         if !is_all {
             min_isr.extend(options.min_isr.map_or(1..=max_min_isr, |value| value..=value));
         }
-        let (values, is_all) = inherited_unclean.values(topic, paste);
+        let (values, is_all) = inherited_unclean.values(topic, of_brokers);
         let stated = values.into_iter().map(|value| value.to_lowercase().parse::<bool>().ok());
         let stated: Vec<Option<bool>> =
             stated.chain((!is_all).then_some(options.unclean)).collect();

@@ -31,17 +31,18 @@ pub(super) struct Quorum {
 }
 
 impl Quorum {
-    pub(super) fn new(model: &Model, typed: Option<&[u32]>, versions: &[KafkaVersion]) -> Quorum {
-        let paste = &model.paste;
-        let voters = model.voters(typed);
-        let is_known = typed.is_some() || !voters.is_empty();
+    /// `stopped` has the nodes whose shutdown is simulated.
+    pub(super) fn new(model: &Model, stopped: &[u32], versions: &[KafkaVersion]) -> Quorum {
+        let (state, voters) = (&model.quorum, model.voters());
+        let is_known = state.typed_voters.is_some() || !voters.is_empty();
         let down: BTreeSet<u32> = model
             .ids(|node| !node.is_running())
             .into_iter()
-            .chain(paste.stale_voters.union(&paste.lagging_voters).copied())
-            .chain(paste.unreachable.intersection(&voters).copied())
+            .chain(state.stale_voters.union(&state.lagging_voters).copied())
+            .chain(model.unreachable.intersection(&voters).copied())
+            .chain(stopped.iter().copied())
             .insert_all();
-        let has_zookeeper = paste.hints.contains(&Hint::EarlyTool)
+        let has_zookeeper = model.paste.hints.contains(&Hint::EarlyTool)
             || versions.iter().all(|kafka| kafka.uses_zookeeper());
         let is_in_doubt =
             !is_known && !has_zookeeper && (!down.is_empty() || model.racks().len() == 2);
@@ -70,14 +71,12 @@ impl Quorum {
 
     /// Whether a broker may be a voter that the quorum needs, because others are behind and the input doesn't say which.
     pub(super) fn may_need(&self, model: &Model, id: u32) -> bool {
-        model.paste.has_unnamed_lagging_voter && (!self.is_known || self.voters.contains(&id))
+        model.quorum.has_unnamed_lagging_voter && (!self.is_known || self.voters.contains(&id))
     }
 
     /// The risk of restarting a voter that is not a broker. Only the quorum itself can show that the others run.
     pub(super) fn restart_risk(&self, model: &Model, id: u32) -> Risk {
-        let paste = &model.paste;
-        let is_observed =
-            paste.has_current_voters && paste.voters == self.voters && paste.has_voter_lag;
+        let is_observed = !model.quorum.voters.is_empty() && model.quorum.has_voter_lag;
         if !self.down.contains(&id)
             && !self.survives(&Vec::from_iter(self.down.iter().copied().chain([id])))
         {

@@ -17,6 +17,14 @@ pub struct Report {
     #[doc(hidden)]
     #[serde(default)]
     pub checks: Vec<Check>,
+    /// The sentences of the headline.
+    #[doc(hidden)]
+    #[serde(default)]
+    pub sentences: Vec<String>,
+    /// What to do next.
+    #[doc(hidden)]
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub next: Option<NextAction>,
     /// The generations that were evaluated.
     pub generations: Vec<String>,
     /// What the input doesn't say although it matters.
@@ -324,6 +332,16 @@ pub struct CopyEstimate {
     pub fits: Option<bool>,
 }
 
+/// What an operator should do about an answer.
+#[doc(hidden)]
+#[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
+#[serde(rename_all = "camelCase")]
+#[non_exhaustive]
+pub struct NextAction {
+    pub text: String,
+    pub command: Option<String>,
+}
+
 /// One check of an answer.
 #[doc(hidden)]
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
@@ -351,6 +369,7 @@ pub enum CheckName {
     CopyTime,
     Throttles,
     Logs,
+    Racks,
 }
 
 /// From best to worst.
@@ -360,6 +379,8 @@ pub enum CheckName {
 pub enum CheckStatus {
     Passed,
     NotChecked,
+    /// The check fails nothing, but has found something that is not healthy.
+    Warning,
     Failed,
 }
 

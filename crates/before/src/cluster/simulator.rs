@@ -5,6 +5,7 @@ use std::rc::Rc;
 
 use foldhash::HashMap;
 use highwater_kafka_text::DescribedPartition;
+use highwater_kafka_text::described::Limit;
 use highwater_protocol::{BrokerSet, Generation, KafkaVersion};
 
 use super::effects::{self, Effects, Stage, State};
@@ -143,7 +144,7 @@ impl Simulator {
         let count = possibilities.len() / versions.len() * weight;
         self.work = self.work.saturating_add(count * usize::from(layout.brokers).pow(2));
         if self.work > MAX_WORK {
-            return Err(too_large());
+            return Err(too_large(Limit::Simulations));
         }
         self.case_indices.insert(key, self.cases.len());
         self.cases.push(Case { layout, possibilities });

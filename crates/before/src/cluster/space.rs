@@ -38,6 +38,8 @@ pub(super) struct Volume {
     pub(super) free: Bytes,
     /// In bytes per second, without the copies.
     pub(super) growth: Option<Bytes>,
+    /// Whether `free` is a declared size less the listed logs. Other files can take the rest.
+    pub(super) is_declared: bool,
 }
 
 pub(super) struct Space {
@@ -107,9 +109,22 @@ impl Volumes {
                     .filter_map(|index| listed[*index].growth)
                     .max()
                     .map(Bytes::from);
-                Volume { broker, directories, total: Some(total.into()), free: free.into(), growth }
+                Volume {
+                    broker,
+                    directories,
+                    total: Some(total.into()),
+                    free: free.into(),
+                    growth,
+                    is_declared: false,
+                }
             }));
-            volumes.extend(typed_volume(model, broker).filter(|_| volumes.is_empty()));
+            if volumes.is_empty() {
+                let declared = declared_volumes(model, broker);
+                let most: Bytes = declared.iter().map(|volume| volume.free).sum();
+                let typed = typed_volume(model, broker)
+                    .filter(|typed| declared.is_empty() || typed.free <= most);
+                volumes = typed.map_or(declared, |typed| vec![typed]);
+            }
             all.extend((!volumes.is_empty()).then_some((broker, volumes)));
         }
         let mut volumes = Volumes(all);
@@ -185,6 +200,7 @@ impl Volumes {
             }
             for volume in volumes.iter_mut().filter(|_| is_replaced) {
                 (volume.free, volume.growth) = (volume.total.unwrap_or(volume.free), Some(0));
+                volume.is_declared = false;
             }
             let whole = Volume {
                 broker,
@@ -206,6 +222,38 @@ impl Volumes {
         spaces.sort_shared_by_key(|space| Reverse(space.severity()));
         spaces
     }
+}
+
+/// The volumes in the cluster's definition: one for each log directory if the paths name them, or else one for the broker.
+fn declared_volumes(model: &Model, broker: u32) -> Vec<Volume> {
+    let (declared, listed) = (model.declared_volumes(broker), model.directories(broker));
+    let volume = |directories: Vec<usize>, total: u64, used: Bytes| {
+        let total = Bytes::from(total);
+        Volume {
+            broker,
+            directories,
+            total: Some(total),
+            free: total.saturating_sub(used),
+            growth: None,
+            is_declared: true,
+        }
+    };
+    let by_path = listed.iter().enumerate().map(|(index, directory)| {
+        let path = directory.path.as_ref()?;
+        let named = declared
+            .iter()
+            .find(|volume| path.split('/').any(|part| volume.directory.as_deref() == Some(part)))?;
+        Some(volume(vec![index], named.size?, directory.log_bytes))
+    });
+    if let Some(volumes) = by_path.collect::<Option<Vec<_>>>().filter(|volumes| !volumes.is_empty())
+    {
+        return volumes;
+    }
+    let total =
+        declared.iter().map(|volume| volume.size).sum::<Option<u64>>().filter(|total| *total > 0);
+    Vec::from_iter(total.map(|total| {
+        volume(Vec::new(), total, listed.iter().map(|directory| directory.log_bytes).sum())
+    }))
 }
 
 fn typed_volume(model: &Model, broker: u32) -> Option<Volume> {
@@ -281,6 +329,7 @@ impl Traffic {
             false if fills => (Fit::Tight, later),
             true if fills => (Fit::Fills, seconds),
             true if is_nearly_full => (Fit::NearlyFull, seconds),
+            _ if volume.is_declared => (Fit::Unknown, seconds),
             _ => (Fit::Yes, seconds),
         };
         Space {

@@ -96,6 +96,10 @@ impl Analysis {
         {
             brokers.entry(id).and_modify(|broker| broker.loss = Risk::LosesData);
         }
+        // A pod with ephemeral storage comes back empty.
+        for broker in brokers.values_mut().filter(|broker| self.model.is_ephemeral(broker.id)) {
+            broker.restart = broker.loss;
+        }
         brokers.into_values().collect()
     }
 
@@ -141,7 +145,7 @@ impl Analysis {
         let (mut order, blocked): (Vec<u32>, Vec<u32>) =
             self.model.brokers.keys().copied().partition(is_safe);
         order.sort_shared_by_key(|id| {
-            (self.model.paste.controller == Some(*id), self.model.rack(*id))
+            (self.model.quorum.controller == Some(*id), self.model.rack(*id))
         });
         let mut wait_for = self.quorum.down.clone();
         wait_for
@@ -188,8 +192,8 @@ impl Analysis {
         let mut unknowns: BTreeSet<Unknown> =
             groups.flat_map(|group| &group.claim.condition.unknowns).copied().insert_all();
         let is_in_doubt = self.quorum.is_in_doubt
-            || self.model.paste.doubts.contains(&Doubt::UnknownVoters)
-            || self.model.paste.quorum_error.is_some();
+            || self.model.doubts.contains(&Doubt::UnknownVoters)
+            || self.model.quorum.error.is_some();
         unknowns.extend(is_in_doubt.then_some(Unknown::Quorum));
         unknowns.extend((!self.model.is_whole()).then_some(Unknown::Partitions));
         unknowns

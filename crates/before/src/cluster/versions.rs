@@ -1,5 +1,6 @@
 //! The versions of Kafka that the input allows.
 
+use highwater_kafka_text::paste::inventory::ReleaseFacts;
 use highwater_kafka_text::paste::{Hint, Paste};
 use highwater_protocol::Generation::{self, Elr, Hw, Kip101, Kip279, Kip320, Strict};
 use highwater_protocol::KafkaVersion;
@@ -17,57 +18,54 @@ pub(super) fn allowed(
     if let Some(generation) = options.generation {
         return Ok(vec![generation.into()]);
     }
-    let mut mode = options
-        .metadata
-        .as_deref()
-        .map(|name| mode_named(name).ok_or_else(|| Error::Option(name.to_owned())))
-        .transpose()?;
+    let (stated, mode) = (paste.inventory.release(), typed_mode(options)?);
     let mut all = match &options.kafka {
-        Some(version) => {
-            mode = mode.or(version.rsplit([' ', '-']).next().and_then(mode_named));
-            of_version(version).ok_or_else(|| Error::Version(version.clone()))?
-        }
-        None if options.elr == Some(true) && paste.releases.is_none() => releases_of(&[Elr]),
+        Some(version) => of_version(version).ok_or_else(|| Error::Version(version.clone()))?,
+        None if options.elr == Some(true) && stated.releases.is_none() => releases_of(&[Elr]),
         None => in_text(paste, has_change),
     };
     // A restart or a change happens to the cluster as it is. Only a snapshot shows which minimums ELR would replace.
     let asks_for_preview = options.kafka.is_some()
         && options.elr == Some(true)
-        && is_snapshot_without_elr(paste)
-        && !has_change
-        && options.restart.or(options.replace).is_none();
+        && is_snapshot_without_elr(&stated)
+        && !options.has_planned_change();
     if !asks_for_preview {
-        all = at_finalized_level(all, paste);
+        all = at_finalized_level(all, &stated);
     }
-    for elr in [options.elr, elr_in(paste).filter(|_| !asks_for_preview)].into_iter().flatten() {
+    for elr in
+        [options.elr, elr_in(paste, &stated).filter(|_| !asks_for_preview)].into_iter().flatten()
+    {
         all.retain(|kafka| kafka.has_elr() == elr);
     }
-    let all = match mode.or(paste.mode) {
-        Some(mode) => all.into_iter().filter(|kafka| kafka.mode() == mode).collect(),
-        None => in_mode_of_text(all, paste),
+    // A cluster that is being migrated shows both modes, so the input's mode rules out no release. A snapshot's mode does.
+    let is_possible = |mode: &MetadataMode| {
+        stated.is_from_snapshot || all.iter().any(|kafka| kafka.mode() == *mode)
     };
+    if let Some(mode) = mode.or(stated.mode.filter(is_possible)) {
+        all.retain(|kafka| kafka.mode() == mode);
+    }
     if all.is_empty() { Err(Error::Contradiction) } else { Ok(all) }
 }
 
 /// The versions that the text allows.
 pub(super) fn in_text(paste: &Paste, has_change: bool) -> Vec<KafkaVersion> {
-    let named = of_snapshot(paste).or_else(|| of_version(paste.version.as_deref()?));
-    let mut all = named.unwrap_or_else(|| releases_of(by_format(paste, has_change)));
+    let stated = paste.inventory.release();
+    let mut all = named(&stated).unwrap_or_else(|| releases_of(by_format(paste, has_change)));
     // With ELR the last member leaves the ISR of an offline partition; without, it stays.
     let mut partitions = paste.topics.iter().flat_map(|topic| &topic.described.partitions);
     let keeps_isr =
         partitions.any(|partition| partition.leader.is_none() && !partition.isr.is_empty());
-    if let Some(has_elr) = elr_in(paste).or(keeps_isr.then_some(false)) {
+    if let Some(has_elr) = elr_in(paste, &stated).or(keeps_isr.then_some(false)) {
         all.retain(|kafka| kafka.has_elr() == has_elr);
     }
-    let all = at_finalized_level(all, paste);
+    let all = at_finalized_level(all, &stated);
     if all.is_empty() { releases_of(&[Elr]) } else { all }
 }
 
 /// Gives each KRaft version the input's `metadata.version`, or the nearest level that its release supports.
 /// A version with ELR is dropped if that level is too low for ELR.
-fn at_finalized_level(all: Vec<KafkaVersion>, paste: &Paste) -> Vec<KafkaVersion> {
-    let Some(level) = paste.features.metadata else { return all };
+fn at_finalized_level(all: Vec<KafkaVersion>, stated: &ReleaseFacts) -> Vec<KafkaVersion> {
+    let Some(level) = stated.features.metadata else { return all };
     let at_level = |kafka: KafkaVersion| match kafka.release() {
         Some(release) if !kafka.uses_zookeeper() => {
             let level = level.nearest().clamp(release.lowest_level(kafka.mode()), release);
@@ -79,13 +77,13 @@ fn at_finalized_level(all: Vec<KafkaVersion>, paste: &Paste) -> Vec<KafkaVersion
 }
 
 /// Whether the versions are those that a cluster without ELR will have once its upgrade is finalized.
-pub(super) fn is_elr_preview(paste: &Paste, versions: &[KafkaVersion]) -> bool {
-    is_snapshot_without_elr(paste)
+pub(super) fn is_elr_preview(stated: &ReleaseFacts, versions: &[KafkaVersion]) -> bool {
+    is_snapshot_without_elr(stated)
         && versions.iter().all(|kafka| kafka.has_elr() && kafka.release().is_some())
 }
 
-fn is_snapshot_without_elr(paste: &Paste) -> bool {
-    paste.taken_at.is_some() && paste.elr == Some(false)
+fn is_snapshot_without_elr(stated: &ReleaseFacts) -> bool {
+    stated.is_from_snapshot && stated.elr == Some(false)
 }
 
 /// The versions that are considered without being named: all but those of KRaft before it was ready for production.
@@ -124,11 +122,38 @@ impl Groups {
     }
 }
 
-fn of_snapshot(paste: &Paste) -> Option<Vec<KafkaVersion>> {
-    let releases = paste.releases.as_ref()?;
+/// The versions that a snapshot, a tool or a definition of the cluster names.
+fn named(stated: &ReleaseFacts) -> Option<Vec<KafkaVersion>> {
+    of_snapshot(stated).or_else(|| of_version(stated.version.as_deref()?))
+}
+
+pub(super) fn may_be_same_release(typed: &str, stated: &ReleaseFacts) -> bool {
+    of_version(typed).zip(named(stated)).is_none_or(|(typed, named)| {
+        typed.iter().any(|kafka| named.iter().any(|other| other.release() == kafka.release()))
+    })
+}
+
+/// Whether the typed release has ZooKeeper, if the input shows that.
+pub(super) fn may_use_mode(typed: &str, stated: &ReleaseFacts) -> bool {
+    stated.mode != Some(MetadataMode::ZooKeeper)
+        || of_version(typed).is_none_or(|all| all.iter().any(|kafka| kafka.uses_zookeeper()))
+}
+
+pub(super) fn typed_mode(options: &Options) -> Result<Option<MetadataMode>, Error> {
+    match &options.metadata {
+        Some(name) => mode_named(name).map(Some).ok_or_else(|| Error::Option(name.clone())),
+        None => Ok(options
+            .kafka
+            .as_ref()
+            .and_then(|version| mode_named(version.rsplit([' ', '-']).next()?))),
+    }
+}
+
+fn of_snapshot(stated: &ReleaseFacts) -> Option<Vec<KafkaVersion>> {
+    let releases = stated.releases.as_ref()?;
     let is_possible = |kafka: &KafkaVersion| {
         kafka.release().is_some_and(|it| releases.contains(&it))
-            && paste.mode.is_none_or(|mode| kafka.mode() == mode)
+            && stated.mode.is_none_or(|mode| kafka.mode() == mode)
     };
     Some(KafkaVersion::all_releases().filter(is_possible).collect())
         .filter(|all: &Vec<_>| !all.is_empty())
@@ -154,27 +179,18 @@ fn by_format(paste: &Paste, has_change: bool) -> &'static [Generation] {
     }
 }
 
-fn elr_in(paste: &Paste) -> Option<bool> {
+fn elr_in(paste: &Paste, stated: &ReleaseFacts) -> Option<bool> {
     let mut partitions = paste.topics.iter().flat_map(|topic| &topic.described.partitions);
     let is_used = partitions.any(|partition| {
         let elr = partition.elr.as_ref();
         partition.last_known_elr.is_some()
             || elr.is_some_and(|elr| !elr.is_empty() || partition.isr.is_empty())
     });
-    is_used.then_some(true).or(paste.elr)
+    is_used.then_some(true).or(stated.elr)
 }
 
 fn mode_named(name: &str) -> Option<MetadataMode> {
     MetadataMode::ALL.into_iter().find(|mode| mode.name().eq_ignore_ascii_case(name))
-}
-
-/// Only KRaft has voters and a `metadata.version`. A cluster that is being migrated has both, so a release without KRaft stays.
-fn in_mode_of_text(mut all: Vec<KafkaVersion>, paste: &Paste) -> Vec<KafkaVersion> {
-    let has_kraft = paste.has_current_voters || paste.features.metadata.is_some();
-    if has_kraft && all.iter().any(|kafka| !kafka.uses_zookeeper()) {
-        all.retain(|kafka| !kafka.uses_zookeeper());
-    }
-    all
 }
 
 /// `3.6`, `3.6.1` or `3.6-IV2`. Confluent Platform's 5 to 8 must not pass for future releases.

@@ -14,30 +14,31 @@ use highwater_kafka_text::paste::blocks::compose::Format;
 pub use highwater_kafka_text::paste::blocks::{Input, MAX_BYTES};
 use highwater_phrase::{Lang, before};
 
+pub(crate) use compose::definitions;
 pub use view::{Bar, Error, Explanation, Fill, Finding, Kind, Link, NodeCard, Section, Segment};
 
 /// What the blocks other than the topics say.
 pub(crate) struct Explained {
     /// `None` if there are no such blocks.
     pub(crate) explanation: Option<Explanation>,
-    /// The broker id, name and value of the settings in Compose files that a check of the topics depends on.
-    pub(crate) broker_settings: Vec<(u32, String, String)>,
+    /// The nodes of each cluster in a Compose file, and of each `server.properties`.
+    pub(crate) definitions: Vec<Vec<definitions::Definition>>,
 }
 
 pub(crate) fn explain_blocks(blocks: &[Block<'_>], lang: Lang) -> Result<Explained, Error> {
-    let (mut sections, mut broker_settings) = (Vec::new(), Vec::new());
+    let (mut sections, mut definitions) = (Vec::new(), Vec::new());
     let (mut checkpoints, mut groups, mut skipped) = (Vec::new(), Vec::new(), Vec::new());
     let (mut logs, has_topics) = (Vec::new(), matches!(blocks.last(), Some(Block::Topics { .. })));
     for block in blocks {
         match block {
             // The topics show the real brokers, which need not be guessed from one broker's file.
             Block::Cluster { input, file } if file.format == Format::Properties && has_topics => {
-                let settings = compose::settings_of_servers(file, lang);
-                broker_settings.extend(settings.map_err(|error| error.located(input, lang))?);
+                let servers = definitions::of_servers(file, lang);
+                definitions.extend(servers.map_err(|error| error.located(input, lang))?);
             }
             Block::Log(read) => logs = log::sections(read, lang),
             Block::Cluster { input, file } => {
-                let clusters = compose::sections(file, &mut broker_settings, lang);
+                let clusters = compose::sections(input, file, &mut definitions, lang);
                 sections.extend(clusters.map_err(|error| error.located(input, lang))?);
             }
             Block::Checkpoint(file) => checkpoints.push(file),
@@ -65,5 +66,5 @@ pub(crate) fn explain_blocks(blocks: &[Block<'_>], lang: Lang) -> Result<Explain
     let skipped = (!skipped.is_empty()).then(|| before::skipped(lang, view::list(skipped, lang)));
     let explanation =
         (!sections.is_empty()).then(|| Explanation { sections, skipped, rest: Vec::new() });
-    Ok(Explained { explanation, broker_settings })
+    Ok(Explained { explanation, definitions })
 }

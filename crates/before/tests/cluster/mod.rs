@@ -25,10 +25,12 @@ mod silent_brokers;
 mod snapshots;
 mod stops;
 mod streams;
+mod transcripts;
 mod understood;
 mod undescribed;
 mod versions;
 mod voters;
+mod warnings;
 
 use std::rc::Rc;
 

@@ -6,6 +6,7 @@ use std::fmt;
 use highwater_before::cluster::{CopyEstimate, Options, Risk};
 use highwater_before::files::Input;
 use highwater_before::inputs::{Checked, check};
+use highwater_kafka_text::paste::inventory::Inventory;
 use highwater_phrase::Lang;
 use serde_json::Value;
 
@@ -22,31 +23,41 @@ pub(super) struct Answer {
     pub(super) passes: bool,
     pub(super) safe_restarts: BTreeSet<u32>,
     pub(super) copy: Option<CopyEstimate>,
+    pub(super) generations: Vec<String>,
     /// The headline, or why the input was refused. It appears only in the messages of failures.
     pub(super) headline: String,
 }
 
 impl Request {
     pub(super) fn ask(&self) -> Answer {
+        self.ask_with_inventory().0
+    }
+
+    pub(super) fn ask_with_inventory(&self) -> (Answer, Inventory) {
         let inputs = Vec::from_iter(self.files.iter().map(|(name, text)| Input::new(name, text)));
         let options: Options = serde_json::from_value(self.options.clone()).expect("options");
-        let refused = |headline| Answer { is_refused: true, headline, ..Answer::default() };
-        let report = match check(&inputs, &options, Lang::En, &mut |_| {}) {
-            Ok(Checked::Topics { analysis: Ok(analysis), .. }) => analysis.report(Lang::En),
+        let refused = |headline| {
+            (Answer { is_refused: true, headline, ..Answer::default() }, Inventory::default())
+        };
+        let analysis = match check(&inputs, &options, Lang::En, &mut |_| {}) {
+            Ok(Checked::Topics { analysis: Ok(analysis), .. }) => analysis,
             Ok(Checked::Topics { analysis: Err(refusal), .. }) => {
                 return refused(refusal.error.say(Lang::En));
             }
             Ok(Checked::Files(_)) => return refused("No topics were read.".to_owned()),
             Err(error) => return refused(error.to_string()),
         };
+        let report = analysis.report(Lang::En);
         let safe = report.brokers.iter().filter(|broker| broker.restart == Risk::Safe);
-        Answer {
+        let answer = Answer {
             is_refused: false,
             passes: report.passes,
             safe_restarts: safe.map(|broker| broker.id).collect(),
             copy: report.copy,
+            generations: report.generations,
             headline: report.headline,
-        }
+        };
+        (answer, analysis.inventory().clone())
     }
 }
 

@@ -1,10 +1,13 @@
 //! A cluster, a question about it, and the sources that the operator supplies.
 
+use std::collections::BTreeMap;
+
 use super::disks::SmallDisk;
 use super::faults::Fault;
 use super::plan::Plan;
 use super::print::Format;
 use super::random::Random;
+use super::sources::Sources;
 use super::{GB, KB, MB};
 
 /// The topic that plans move. It is the first topic.
@@ -19,6 +22,25 @@ pub(super) enum Question {
     Reassign,
 }
 
+/// Where the cluster keeps its metadata.
+#[derive(Clone, Copy, PartialEq, Debug)]
+pub(super) enum Metadata {
+    /// On three controllers that are not brokers.
+    Separate,
+    /// So many brokers with the lowest ids are also controllers.
+    Combined(usize),
+    ZooKeeper,
+}
+
+/// An option that the input contradicts.
+#[derive(Clone, Copy, PartialEq)]
+pub(super) enum Mistake {
+    AllBrokersVote,
+    NoBrokerVotes,
+    /// Each broker has a rack of its own.
+    DistinctRacks,
+}
+
 #[derive(Clone)]
 pub(super) struct Case {
     pub(super) seed: usize,
@@ -29,7 +51,12 @@ pub(super) struct Case {
     /// The plan has no entries unless the question is a reassignment.
     pub(super) plan: Plan,
     pub(super) has_elr: bool,
+    pub(super) metadata: Metadata,
     pub(super) brokers: Vec<u32>,
+    /// Empty if the brokers have no racks.
+    pub(super) racks: BTreeMap<u32, &'static str>,
+    /// The brokers' `min.insync.replicas`, if the second topic inherits it.
+    pub(super) inherited_minimum: Option<usize>,
     pub(super) log_dirs: u8,
     pub(super) topics: Vec<Topic>,
     pub(super) bandwidth: Option<u64>,
@@ -39,6 +66,8 @@ pub(super) struct Case {
     pub(super) incident: String,
     pub(super) format: Format,
     pub(super) gap: Option<Gap>,
+    pub(super) sources: Sources,
+    pub(super) mistake: Option<Mistake>,
 }
 
 #[derive(Clone)]
@@ -63,6 +92,8 @@ pub(super) struct SetThrottle {
     pub(super) scope: Scope,
     /// Whether the topics list their throttled replicas, instead of `*`.
     pub(super) lists_replicas: bool,
+    /// Whether the rate is the cluster's default. `brokers` then has every broker.
+    pub(super) is_default: bool,
 }
 
 #[derive(Clone, Copy, PartialEq)]
@@ -84,6 +115,12 @@ pub(super) enum Scope {
 pub(super) enum Gap {
     /// The topics were described before the incident, and the log directories after it.
     OldTopics,
+    /// All outputs are older than the incident.
+    OldOutputs,
+    /// The same, but the first topic is described again after the incident.
+    OneTopicDescribedAgain,
+    /// Only a checkpoint names the second topic.
+    TopicOnlyInOffsets,
     /// Only a list of brokers from kcat is newer than the incident.
     OnlyBrokersAreNew,
     /// Only `kafka-log-dirs.sh` names the second topic.
@@ -92,15 +129,22 @@ pub(super) enum Gap {
     TopicOnlyInConfigs,
     /// `kafka-log-dirs.sh` was not asked about the second topic.
     TopicWithoutSizes,
+    /// A command below the description raises the second topic's minimum by one.
+    MinimumRaised,
+    /// A command below the description creates the second topic.
+    TopicCreated,
 }
 
 impl Case {
     /// Consecutive seeds take the kinds of fault in turn, and then the questions.
     pub(super) fn generate(seed: usize) -> Case {
+        let (round, index) = (seed / Fault::ALL.len(), seed % Fault::ALL.len());
+        let questions = Fault::ALL[index].questions();
+        Case::with(Fault::ALL[index], questions[(round + index) % questions.len()], seed)
+    }
+
+    pub(super) fn with(fault: Fault, question: Question, seed: usize) -> Case {
         let random = &mut Random::new(seed);
-        let (round, fault) = (seed / Fault::ALL.len(), Fault::ALL[seed % Fault::ALL.len()]);
-        let questions = fault.questions();
-        let question = questions[(round + seed % Fault::ALL.len()) % questions.len()];
         let count = random.pick(if fault.needs_spare_broker() { &[4, 5] } else { &[3, 4, 5] });
         let mut brokers = random.sample(&[0, 1, 2, 3, 7, 12, 40, 101, 102, 1001, 65_536], count);
         let moved_replicas = if question == Question::Reassign { 3.min(count - 1) } else { 3 };
@@ -124,7 +168,10 @@ impl Case {
             subject,
             plan,
             has_elr: random.one_in(2),
+            metadata: Metadata::Separate,
             brokers,
+            racks: BTreeMap::new(),
+            inherited_minimum: None,
             log_dirs: random.pick(&[1, 2]),
             topics,
             bandwidth: random.pick(&[None, None, Some(40 * MB), Some(200 * MB)]),
@@ -133,13 +180,28 @@ impl Case {
             incident: String::new(),
             format: random.pick(fault.formats()),
             gap: None,
+            sources: Sources::USUAL,
+            mistake: None,
         };
         fault.inject(&mut case, random);
+        case.sources = Sources::generate(&case, random);
         case
     }
 
     pub(super) fn release(&self) -> &'static str {
-        if self.has_elr { "4.4" } else { "3.9" }
+        match self.metadata {
+            Metadata::ZooKeeper => "3.6",
+            _ if self.has_elr => "4.4",
+            _ => "3.9",
+        }
+    }
+
+    pub(super) fn voters(&self) -> Vec<u32> {
+        match self.metadata {
+            Metadata::Separate => vec![9001, 9002, 9003],
+            Metadata::Combined(count) => self.brokers[..count].to_vec(),
+            Metadata::ZooKeeper => Vec::new(),
+        }
     }
 
     /// The bandwidth that each broker has left for a copy, with the default of `--bandwidth`.

@@ -1,6 +1,6 @@
 //! The kinds of fault. Their magnitudes and places vary, and the engine decides which do harm.
 
-use super::case::{Case, Gap, MOVED, OTHER, Question, Scope, SetThrottle, Side};
+use super::case::{Case, Gap, MOVED, Metadata, Mistake, OTHER, Question, Scope, SetThrottle, Side};
 use super::disks::{Room, SmallDisk};
 use super::print::{Format, comma_separated};
 use super::random::Random;
@@ -46,6 +46,16 @@ faults! {
     PlanPartitions,
     PlanReplicas,
     PlanLogDirs,
+    VoterDown,
+    VoterNotFencedYet,
+    TwoVoters,
+    MistypedVoters,
+    ZooKeeperBrokerDown,
+    SharedRacks,
+    MistypedRacks,
+    InheritedMinimum,
+    MinimumRaisedSinceDescribed,
+    TopicCreatedSinceDescribed,
 }
 
 use Fault::*;
@@ -54,7 +64,14 @@ impl Fault {
     pub(super) fn questions(self) -> &'static [Question] {
         match self {
             TypedThrottle | PastedThrottle | PlanVersion | PlanPartitions | PlanReplicas
-            | PlanLogDirs => &[Question::Reassign],
+            | PlanLogDirs | SharedRacks | MistypedRacks => &[Question::Reassign],
+            VoterDown
+            | VoterNotFencedYet
+            | TwoVoters
+            | MistypedVoters
+            | InheritedMinimum
+            | MinimumRaisedSinceDescribed
+            | TopicCreatedSinceDescribed => &[Question::Restart, Question::Replace],
             SmallDestination | GrowingDestination | HeavyWrites | OtherReassignment => {
                 &[Question::Replace, Question::Reassign]
             }
@@ -67,20 +84,22 @@ impl Fault {
     /// The formats that can show the fault.
     pub(super) fn formats(self) -> &'static [Format] {
         match self {
-            NearlyFullDisk | GrowingDisk | BrokerNotFencedYet => Format::SNAPSHOTS,
+            NearlyFullDisk | GrowingDisk => Format::SNAPSHOTS,
             OtherReassignment => &[Format::Topics, Format::Snapshot, Format::TwoSnapshots],
             StoppedSinceDescribed
             | EmptiedSinceDescribed
             | ShrunkSinceDescribed
             | DirectoryFailedSinceDescribed
             | UndescribedTopic
-            | TopicWithoutSizes => Format::TOOLS,
+            | TopicWithoutSizes
+            | MinimumRaisedSinceDescribed
+            | TopicCreatedSinceDescribed => Format::TOOLS,
             _ => Format::ALL,
         }
     }
 
     pub(super) fn needs_spare_broker(self) -> bool {
-        self == OtherReassignment
+        matches!(self, OtherReassignment | SharedRacks | MistypedRacks)
     }
 
     pub(super) fn inject(self, case: &mut Case, random: &mut Random) {
@@ -153,7 +172,66 @@ impl Fault {
             PlanPartitions => add_plan_entry(case, random),
             PlanReplicas => change_plan_replicas(case, random),
             PlanLogDirs => name_log_dirs(case, random),
+            VoterDown | VoterNotFencedYet => {
+                combine_nodes(case, 3, random);
+                let voter = random.pick(&case.voters()[1..]);
+                case.subject = random.pick(&case.brokers_except(&[voter]));
+                let seconds = if self == VoterDown { 30 } else { 4 };
+                case.incident = format!("wait 20s\nstop {voter} crash\nwait {seconds}s");
+            }
+            TwoVoters => combine_nodes(case, 2, random),
+            MistypedVoters => {
+                combine_nodes(case, 2, random);
+                case.mistake =
+                    Some(random.pick(&[Mistake::AllBrokersVote, Mistake::NoBrokerVotes]));
+            }
+            ZooKeeperBrokerDown => {
+                (case.metadata, case.has_elr) = (Metadata::ZooKeeper, false);
+                vary_minimums(case, random);
+                stop_broker(case, random);
+            }
+            SharedRacks => share_racks(case, random),
+            MistypedRacks => {
+                share_racks(case, random);
+                case.mistake = Some(Mistake::DistinctRacks);
+            }
+            InheritedMinimum => {
+                // With ELR, Kafka replaces the brokers' own minimums by that of the cluster.
+                case.has_elr = false;
+                case.topics[1].min_isr = random.pick(&[2, 3]);
+                case.inherited_minimum = Some(case.topics[1].min_isr);
+            }
+            MinimumRaisedSinceDescribed => {
+                case.topics[1].min_isr = 3;
+                case.gap = Some(Gap::MinimumRaised);
+            }
+            TopicCreatedSinceDescribed => {
+                reduce_replicas(case, random);
+                case.gap = Some(Gap::TopicCreated);
+            }
         }
+    }
+}
+
+/// With a minimum of 1, only the quorum can forbid a second broker to stop.
+fn vary_minimums(case: &mut Case, random: &mut Random) {
+    if !random.one_in(3) {
+        case.topics.iter_mut().for_each(|topic| topic.min_isr = 1);
+    }
+}
+
+fn combine_nodes(case: &mut Case, voters: usize, random: &mut Random) {
+    case.metadata = Metadata::Combined(voters);
+    vary_minimums(case, random);
+}
+
+/// The plan's destination shares a rack with one replica of the moved topic, which the plan may remove.
+fn share_racks(case: &mut Case, random: &mut Random) {
+    const RACKS: [&str; 3] = ["az1", "az2", "az3"];
+    let spread = case.topics[0].replicas.iter().copied().zip(RACKS);
+    case.racks = spread.collect();
+    for broker in case.brokers.clone() {
+        case.racks.entry(broker).or_insert(random.pick(&RACKS));
     }
 }
 
@@ -230,6 +308,7 @@ fn set_throttle(case: &mut Case, side: Side, random: &mut Random) {
         brokers: random.sample(&case.brokers, count),
         scope: random.pick(&scopes),
         lists_replicas: random.one_in(2),
+        is_default: count == case.brokers.len() && random.one_in(3),
     });
 }
 

@@ -34,9 +34,11 @@ fn an_all_clear_is_never_followed_by_harm() {
         }
         all_clears += usize::from(answer.passes);
         let Played { harm, scenario } = play(&case, &history.current, answer.max_seconds());
-        // A broker's mark is a `Risk`, which covers only writes and records.
-        let is_ruled_out =
-            |harm: &Harm| answer.passes || matches!(harm, Harm::StoppedWrites | Harm::LostRecords);
+        // A broker's mark is a `Risk`, which covers only writes, records and the quorum.
+        let is_ruled_out = |harm: &Harm| {
+            answer.passes
+                || matches!(harm, Harm::StoppedWrites | Harm::LostRecords | Harm::LostQuorum)
+        };
         if let Some(harm) = harm.filter(is_ruled_out) {
             let details = format!("{request}{answer}--- scenario\n{scenario}");
             failures.add(&case, &format!("{harm:?} after an all-clear"), &details);

@@ -15,7 +15,9 @@ mod print;
 mod properties;
 mod random;
 mod script;
+mod sources;
 mod state;
+mod table;
 
 const KB: u64 = 1_000;
 const MB: u64 = 1_000 * KB;

@@ -19,6 +19,9 @@ pub(super) enum Harm {
     RejectedPlan,
     NeverInSync,
     LateCopy,
+    LostQuorum,
+    /// The loss of a rack stops writes after the plan, and that of no rack did before it.
+    WeakerRacks,
 }
 
 pub(super) struct Played {
@@ -32,6 +35,9 @@ pub(super) fn play(case: &Case, current: &State, max_seconds: Option<u64>) -> Pl
     if case.plan.is_rejected_by_tool(current) {
         return Played { harm: Some(Harm::RejectedPlan), scenario };
     }
+    if let Some(scenario) = weakened_rack(case) {
+        return Played { harm: Some(Harm::WeakerRacks), scenario };
+    }
     let mut run = Run { case, asked: current, timeline: script::run(&scenario), scenario };
     let harm = match run.timeline.script_end() {
         ScriptEnd::Finished => run.watch(max_seconds),
@@ -41,6 +47,19 @@ pub(super) fn play(case: &Case, current: &State, max_seconds: Option<u64>) -> Pl
         end => Some(run.damage().unwrap_or_else(|| panic!("{end:?}\n{}", run.scenario))),
     };
     Played { harm, scenario: run.scenario }
+}
+
+/// The scenario in which the loss of a rack stops writes only because of the plan.
+fn weakened_rack(case: &Case) -> Option<String> {
+    let harmful_loss = |replicas: &[u32]| {
+        case.racks.values().map(|rack| script::rack_loss(case, replicas, rack)).find(|scenario| {
+            let timeline = script::run(scenario);
+            let last = timeline.service(timeline.last().now()).last();
+            last.is_some_and(|(_, service)| service.write_outage.is_some())
+        })
+    };
+    let after = harmful_loss(&case.plan.entries.first()?.replicas)?;
+    harmful_loss(&case.topics[0].replicas).is_none().then_some(after)
 }
 
 struct Run<'a> {
@@ -95,10 +114,19 @@ impl Run<'_> {
             Some(Harm::FullDisk)
         } else if RunOutcome::of_records(cluster).lost > 0 {
             Some(Harm::LostRecords)
+        } else if self.has_lost_quorum() {
+            Some(Harm::LostQuorum)
         } else {
             let until = filled.map_or(cluster.now(), |event| event.at);
             self.has_stopped_writes(until).then_some(Harm::StoppedWrites)
         }
+    }
+
+    /// Whether no controller is active shortly before a stopped broker starts again, when every election has had its time.
+    fn has_lost_quorum(&self) -> bool {
+        let time = (self.asked.millis + 19 * SECOND).min(self.timeline.last().now());
+        let cluster = self.timeline.state_at(self.timeline.position_at(time));
+        !cluster.voters().is_empty() && cluster.active_controller().is_none()
     }
 
     /// Whether a time is within an hour of the question, or before the end of the copy.

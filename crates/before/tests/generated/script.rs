@@ -6,7 +6,7 @@ use highwater_engine::Cluster;
 use highwater_scenario::model::Scenario;
 use highwater_scenario::{ScriptEnd, Settings, Timeline};
 
-use super::case::{Case, MOVED, Question, Scope, SetThrottle, Side};
+use super::case::{Case, MOVED, Metadata, OTHER, Question, Scope, SetThrottle, Side};
 use super::disks::{disk_size, new_disk_size};
 use super::print::comma_separated;
 use super::state::State;
@@ -36,17 +36,25 @@ pub(super) fn earlier_and_current(case: &Case) -> [Rc<Cluster>; 2] {
 fn setup(case: &Case) -> String {
     let (release, brokers, dirs) = (case.release(), comma_separated(&case.brokers), case.log_dirs);
     let mut setup =
-        format!("scenario generated\ncluster kafka={release} brokers={brokers} log.dirs={dirs}\n");
+        format!("scenario generated\ncluster kafka={release} brokers={brokers} log.dirs={dirs}");
+    match case.metadata {
+        Metadata::Separate => {}
+        Metadata::Combined(count) => {
+            setup += &format!(" controllers={count} process.roles=broker,controller")
+        }
+        Metadata::ZooKeeper => setup += " metadata=zookeeper",
+    }
+    setup.extend(case.inherited_minimum.map(|minimum| format!(" min.insync.replicas={minimum}")));
+    setup.push('\n');
     let mut load = String::new();
     for broker in &case.brokers {
         load += &format!("network-speed {broker} {}B/s\n", network_speed(case, *broker));
     }
     for (index, topic) in case.topics.iter().enumerate() {
         let (name, count, rf) = (topic.name, topic.weights.len(), topic.replicas.len());
-        setup += &format!(
-            "topic {name} partitions={count} rf={rf} min={} retention.ms=-1\n",
-            topic.min_isr
-        );
+        let inherits = name == OTHER && case.inherited_minimum.is_some();
+        let minimum = if inherits { String::new() } else { format!(" min={}", topic.min_isr) };
+        setup += &format!("topic {name} partitions={count} rf={rf}{minimum} retention.ms=-1\n");
         for (number, weight) in topic.weights.iter().enumerate() {
             let (replicas, size) =
                 (comma_separated(&topic.assignment(number)), topic.size * weight);
@@ -123,4 +131,18 @@ fn reassignment(case: &Case) -> String {
         text += &format!("reassign {}-{} = {replicas}\n", entry.topic, entry.partition);
     }
     text
+}
+
+/// A partition of the moved topic on these replicas, after every broker of a rack has crashed.
+pub(super) fn rack_loss(case: &Case, replicas: &[u32], rack: &str) -> String {
+    let in_rack = case.racks.iter().filter(|(_, name)| **name == rack).map(|(broker, _)| *broker);
+    format!(
+        "scenario generated\ncluster kafka={} brokers={}\ntopic {MOVED} rf={} min={}\nassign {MOVED}-0 = {}\nstop {} crash\nwait 30s\n",
+        case.release(),
+        comma_separated(&case.brokers),
+        replicas.len(),
+        case.topics[0].min_isr,
+        comma_separated(replicas),
+        comma_separated(&Vec::from_iter(in_rack)),
+    )
 }

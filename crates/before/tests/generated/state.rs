@@ -6,7 +6,7 @@ use highwater_engine::{Cluster, PartitionId};
 use highwater_protocol::isr::BrokerStanding;
 use highwater_protocol::{BrokerId, BrokerList};
 
-use super::case::Case;
+use super::case::{Case, Metadata};
 use super::script;
 
 /// The cluster before the incident, and when the question is asked.
@@ -19,6 +19,8 @@ pub(super) struct History {
 #[derive(Clone)]
 pub(super) struct State {
     pub(super) millis: u64,
+    /// The quorum's leader, or the broker that ZooKeeper names.
+    pub(super) controller: Option<u32>,
     pub(super) brokers: Vec<Broker>,
     pub(super) partitions: Vec<Partition>,
 }
@@ -82,8 +84,17 @@ impl History {
 
 impl State {
     fn of(case: &Case, cluster: &Cluster) -> State {
+        let running = cluster.brokers().iter().find(|broker| broker.is_up());
+        let controller = match case.metadata {
+            Metadata::Separate => Some(case.voters()[0]),
+            Metadata::Combined(_) => {
+                cluster.active_controller().map(|voter| case.voters()[usize::from(voter.id.0)])
+            }
+            Metadata::ZooKeeper => running.map(|broker| cluster.node_ids().get(broker.id)),
+        };
         State {
             millis: cluster.now(),
+            controller,
             brokers: cluster.brokers().iter().map(|broker| Broker::of(cluster, broker)).collect(),
             partitions: cluster.partitions().map(|id| Partition::of(case, cluster, id)).collect(),
         }
@@ -91,6 +102,11 @@ impl State {
 
     pub(super) fn broker(&self, id: u32) -> &Broker {
         self.brokers.iter().find(|broker| broker.id == id).expect("a broker of the cluster")
+    }
+
+    /// A separate controller always runs.
+    pub(super) fn is_running(&self, node: u32) -> bool {
+        self.brokers.iter().all(|broker| broker.id != node || broker.is_running)
     }
 
     /// The brokers in a Metadata response.

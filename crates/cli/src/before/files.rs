@@ -8,18 +8,20 @@ use highwater_before::cluster::Options;
 use highwater_before::files::Explanation;
 use highwater_phrase::files as text;
 
-use super::BeforeArgs;
+use super::args::Request;
 use crate::outcome::CommandResult;
 use crate::report::pretty;
 
 /// The result where no input describes topics.
 pub(super) fn answer(
-    args: &BeforeArgs,
+    &Request { args, can_fail, .. }: &Request<'_>,
     options: &Options,
     explanation: &Explanation,
 ) -> Result<CommandResult, CommandResult> {
     let lang = args.lang.get();
-    let text = if args.json {
+    let text = if args.quiet {
+        String::new()
+    } else if args.json {
         pretty(&BTreeMap::from([("explanation", explanation)]))
     } else if args.out.is_none() && scenarios(explanation).next().is_some() {
         format!("{}\n{}\n", explanation.to_text(lang, args.all), text::use_out(lang))
@@ -27,7 +29,7 @@ pub(super) fn answer(
         explanation.to_text(lang, args.all)
     };
     // A script must not take an explanation for a check that passed.
-    if args.fail_on_violation || *options != Options::default() {
+    if can_fail || *options != Options::default() {
         return Err(CommandResult { text, ..CommandResult::bad_input(text::needs_topics(lang)) });
     }
     if let Some(folder) = &args.out {

@@ -1,11 +1,13 @@
 //! Opens a file or stdin, so that it can be read more than once without being kept in memory.
 
 use std::fs::File;
-use std::io::{self, Read, Seek, SeekFrom};
+use std::io::{self, ErrorKind, Read, Seek, SeekFrom};
 
 use highwater_input::MAX_BYTES;
 use highwater_input::stream::{Source, read_to_string};
+use highwater_scenario::near::similar;
 
+use super::args::QUESTIONS;
 use crate::outcome::CommandResult;
 
 /// A smaller input is kept in memory, so that a thousand checkpoints need no file descriptors.
@@ -29,11 +31,36 @@ impl Source for OpenFile {
     }
 }
 
-/// A file, or stdin for `-`.
-pub(super) fn open(name: &str) -> Result<Box<dyn Source>, CommandResult> {
+/// Opens files, and stdin for `-`. The limit applies to all of them together.
+pub(super) fn open_all<'a>(
+    names: impl Iterator<Item = &'a String>,
+) -> Result<Vec<Box<dyn Source>>, CommandResult> {
+    let (mut sources, mut bytes) = (Vec::new(), 0);
+    for name in names {
+        let source = open(name)?;
+        bytes += source.size();
+        if bytes > MAX_BYTES {
+            let message = format!(
+                "{name}: the files together are larger than {} MiB, the limit for an input",
+                MAX_BYTES >> 20
+            );
+            return Err(CommandResult::bad_input(message));
+        }
+        sources.push(source);
+    }
+    Ok(sources)
+}
+
+fn open(name: &str) -> Result<Box<dyn Source>, CommandResult> {
     let cause = match if name == "-" { copy(io::stdin()) } else { open_path(name) } {
         Ok(source) if source.size() <= MAX_BYTES => return Ok(source),
-        Ok(_) => format!("larger than {} MiB", MAX_BYTES >> 20),
+        Ok(_) => format!("larger than {} MiB, the limit for an input", MAX_BYTES >> 20),
+        Err(error)
+            if error.kind() == ErrorKind::NotFound
+                && let [question, ..] = similar(name, QUESTIONS)[..] =>
+        {
+            format!("{error}. To ask a question, begin with `highwater before {question}`")
+        }
         Err(error) => error.to_string(),
     };
     Err(CommandResult::bad_input(format!("{name}: {cause}")))

@@ -143,7 +143,7 @@ fn print(args: &ExploreArgs, explored: &Explored, ids: &NodeIds) -> CommandResul
     } else {
         told::of(explored, &Locale::new(lang, ids))
     };
-    CommandResult { text, errors: String::new(), exit }
+    CommandResult { exit, ..CommandResult::fine(text) }
 }
 
 /// A counterexample as a scenario with captions.
@@ -159,7 +159,7 @@ fn scenario(explored: &Explored, ids: &NodeIds, exit: Exit) -> CommandResult {
     let why = match &explored.answer {
         SearchAnswer::Violated(found) => {
             if let Some(text) = playable(&explored.request, found, ids) {
-                return CommandResult { text, errors, exit };
+                return CommandResult { errors, exit, ..CommandResult::fine(text) };
             }
             "what was found can't be played: only Kafka's partition with all its guards and whole fetches can"
         }
@@ -170,5 +170,5 @@ fn scenario(explored: &Explored, ids: &NodeIds, exit: Exit) -> CommandResult {
     };
     // Writing to a string can't fail.
     let _ = writeln!(errors, "{why}");
-    CommandResult { text: String::new(), errors, exit: Exit::Failed }
+    CommandResult { errors, exit: Exit::Failed, ..CommandResult::fine(String::new()) }
 }

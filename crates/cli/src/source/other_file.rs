@@ -2,6 +2,7 @@
 
 use highwater_input::is_log;
 use highwater_kafka_text::Wanted;
+use highwater_kafka_text::described::Limit;
 use highwater_kafka_text::paste::blocks::{self, Block, Input};
 use highwater_scenario::block::line_of;
 
@@ -79,7 +80,7 @@ fn describes_cluster(text: &str) -> bool {
         Block::Topics { paste, .. } => match &**paste {
             // The error quotes the first unknown line. A tool's output that lacks only the topics has none.
             Err(error) if error.wanted == Wanted::KnownFormat => error.found.is_empty() && has_data,
-            Err(error) => error.wanted != Wanted::FewerSkippedLines,
+            Err(error) => error.wanted != Wanted::Within(Limit::SkippedLines),
             Ok(_) => true,
         },
         _ => true,

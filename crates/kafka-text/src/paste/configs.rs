@@ -1,13 +1,10 @@
 //! Reads `kafka-configs.sh --describe` for topics and brokers (`ConfigCommand`).
 
-use std::collections::BTreeSet;
-
 use highwater_input::is_log;
-use highwater_protocol::sorting::InsertAll;
 
-use super::inventory::BrokerFact;
+use super::inventory::{BrokerFact, BrokerSetting, ClusterFact, Listing, Rate};
 use super::reader::{Context, Reader};
-use super::{MIN_ISR, Parsed, Paste, ROLES, UNCLEAN, VOTERS, error};
+use super::{MIN_ISR, Parsed, UNCLEAN, VOTERS, error, throttles};
 use crate::described::Wanted;
 use crate::snapshot::Source;
 
@@ -68,6 +65,22 @@ pub(super) fn mentions_setting(line: &str) -> bool {
         .any(|name| line.starts_with(name) || line.contains(&format!(",{name}=")))
 }
 
+/// Whether a line begins with a setting's name, or is a part of a setting that a terminal has wrapped.
+fn is_setting(line: &str, follows_part: bool) -> bool {
+    let is_name = |name: &str| {
+        name.contains('.')
+            && name
+                .chars()
+                .all(|c| c.is_ascii_lowercase() || c.is_ascii_digit() || "._-".contains(c))
+    };
+    let is_part = || follows_part && (line.contains('=') || line.ends_with('}'));
+    line.split_once('=')
+        .is_some_and(|(name, _)| is_name(name.trim_start_matches(['"', '`']).trim_end()))
+        || ["sensitive=", "synonyms=", "_CONFIG:"].iter().any(|word| line.contains(word))
+        || mentions_setting(line)
+        || is_part()
+}
+
 /// `a=b,c=d,e`. A part without `=` continues the value before it.
 pub(super) fn list(text: &str) -> Vec<(String, String)> {
     let mut settings: Vec<(String, String)> = Vec::new();
@@ -94,6 +107,7 @@ impl Reader {
             let owner = self.owner(entity, text.starts_with("All"))?;
             self.paste.sources.insert("kafka-configs.sh");
             self.context = Context::Configs(owner);
+            self.is_setting_wrapped = !settings.trim().is_empty();
             self.settings(owner, settings)?;
             return Ok(true);
         }
@@ -108,8 +122,9 @@ impl Reader {
         if text.contains(" for ") && text.contains(" are") {
             return Err(error(self.line, text, Wanted::SettingHeading));
         }
-        let is_setting = text.contains('=') || text.ends_with('}') || mentions_setting(text);
+        let is_setting = is_setting(text, self.is_setting_wrapped);
         if is_setting {
+            self.is_setting_wrapped = !text.ends_with('}');
             self.settings(owner, text)?;
         }
         Ok(is_setting)
@@ -148,17 +163,63 @@ impl Reader {
         Ok(match (kind.trim_end_matches('s'), name.parse()) {
             ("topic", _) => {
                 let index = self.topic(name, self.line)?;
-                self.paste.topics[index].lists_configs = true;
+                self.begin_topic_settings(index, lists_all);
                 Owner::Topic { index, lists_all }
             }
             ("broker", Ok(id)) => {
+                self.begin_broker_settings(Some(id), lists_all);
                 self.add_broker(id, BrokerFact::SettingsListed);
                 Owner::Broker { id, lists_all }
             }
-            ("broker", _) if matches!(name, "in the cluster" | "<default>" | "") => Owner::Cluster,
+            ("broker", _) if matches!(name, "in the cluster" | "<default>" | "") => {
+                self.begin_broker_settings(None, false);
+                Owner::Cluster
+            }
             ("broker", _) => return Err(error(self.line, name, Wanted::Number("broker"))),
             _ => Owner::Other,
         })
+    }
+
+    /// A list replaces the earlier dynamic settings of a broker or of the cluster, unless a pipe has filtered it.
+    fn begin_broker_settings(&mut self, broker: Option<u32>, lists_all: bool) {
+        self.former_rates.clear();
+        // Some releases leave the rates out of the full list.
+        if self.is_filtered() || lists_all {
+            return;
+        }
+        let (inventory, line) = (&mut self.paste.inventory, self.line);
+        self.former_rates = inventory.forget_rates(broker, line, None);
+        if let Some(id) = broker {
+            inventory.forget_broker(
+                id,
+                line,
+                |fact| matches!(fact, BrokerFact::Setting(setting) if setting.is_dynamic),
+            );
+        }
+    }
+
+    /// A rate that the tool withholds is still the one that an earlier command has set.
+    fn listed_rate(&mut self, broker: Option<u32>, name: &str, value: &str) {
+        let Some(throttle) = throttles::of_rate(name) else { return };
+        let (inventory, line) = (&mut self.paste.inventory, self.line);
+        if value.parse::<i64>().is_ok() {
+            inventory.forget_rates(broker, line, Some(throttle));
+        } else if let Some((_, rate)) = self
+            .former_rates
+            .iter()
+            .filter(|(kind, rate)| *kind == throttle && *rate != Rate::Unknown)
+            .min()
+        {
+            return inventory.add_throttle(broker, line, throttle, *rate);
+        }
+        inventory.add_rate(broker, line, name, value);
+    }
+
+    /// Adds a setting that every broker has.
+    pub(super) fn add_default(&mut self, name: &str, value: &str) {
+        if matches!(name, MIN_ISR | UNCLEAN) {
+            self.add_cluster(ClusterFact::Setting(name.to_owned(), value.to_owned()));
+        }
     }
 
     /// `a=b sensitive=false synonyms={SOURCE:a=b, SOURCE:a=c}`, or with ZooKeeper `a=b,c=d`.
@@ -181,44 +242,40 @@ impl Reader {
     /// `line` has the synonyms, which say where the value comes from.
     fn setting(&mut self, owner: Owner, (name, value): (String, String), line: &str) {
         let comes_from = |source: &str| line.contains(&format!("{{{source}:{name}="));
-        let paste = &mut self.paste;
-        if let Owner::Broker { id, lists_all } = owner
-            && name == MIN_ISR
-            && (!lists_all || comes_from("DYNAMIC_BROKER_CONFIG"))
-        {
-            paste.with_dynamic_min_isr.insert(id);
-        }
-        match (owner, name.as_str()) {
-            (Owner::Topic { index, lists_all }, _) => {
-                let topic = &mut paste.topics[index];
-                let is_relevant = matches!(name.as_str(), MIN_ISR | UNCLEAN);
+        match owner {
+            Owner::Topic { index, lists_all } => {
                 let listed = SOURCES.into_iter().find(|(source, _)| comes_from(source));
                 let source = if lists_all {
-                    listed.map(|it| it.1)
+                    listed.map(|(_, source)| source)
                 } else {
                     Some(Source::DynamicTopicConfig)
                 };
-                if let Some(source) = source.filter(|_| is_relevant) {
+                if source == Some(Source::DynamicTopicConfig) {
+                    self.forget_topic_setting(index, &name);
+                }
+                let topic = &mut self.paste.topics[index];
+                if let Some(source) = source.filter(|_| matches!(name.as_str(), MIN_ISR | UNCLEAN))
+                {
                     topic.note_source(&name, source);
                 }
-                paste.inventory.add_throttled(&topic.described.name, self.line, &name, &value);
+                self.paste.inventory.add_throttled(&topic.described.name, self.line, &name, &value);
                 topic.described.settings.push((name, value));
             }
-            (Owner::Cluster, MIN_ISR | UNCLEAN) => paste.add_default(None, name, value),
-            (Owner::Broker { id, lists_all: true }, MIN_ISR | UNCLEAN) => {
-                let id = (!comes_from("DYNAMIC_DEFAULT_BROKER_CONFIG")).then_some(id);
-                paste.add_default(id, name, value);
+            Owner::Broker { id, lists_all } if !comes_from("DYNAMIC_DEFAULT_BROKER_CONFIG") => {
+                self.listed_rate(Some(id), &name, &value);
+                let listing = if lists_all { Listing::All } else { Listing::Dynamic };
+                let is_dynamic = !lists_all || comes_from("DYNAMIC_BROKER_CONFIG");
+                self.paste.inventory.add_setting(
+                    id,
+                    self.line,
+                    BrokerSetting { name, value, listing, is_dynamic },
+                );
             }
-            (Owner::Broker { id, .. }, "cordoned.log.dirs") => {
-                self.add_broker(id, BrokerFact::Cordoned(value))
+            Owner::Broker { .. } | Owner::Cluster => {
+                self.listed_rate(None, &name, &value);
+                self.add_default(&name, &value);
             }
-            (Owner::Broker { id, .. }, "broker.rack") => self.set_rack(id, &value),
-            (Owner::Broker { id, .. }, _) => {
-                paste.inventory.add_rate(Some(id), self.line, &name, &value);
-                paste.add_broker_setting(id, &name, &value);
-            }
-            (Owner::Cluster, _) => paste.inventory.add_rate(None, self.line, &name, &value),
-            (Owner::Other, _) => {}
+            Owner::Other => {}
         }
     }
 
@@ -227,41 +284,8 @@ impl Reader {
         let Some((name, value)) = text.split_once(['=', ':']) else { return false };
         let name = name.trim_end().rsplit([' ', '"', '\'']).next().unwrap_or_default();
         let is_voters = name == VOTERS || name.ends_with("_CONTROLLER_QUORUM_VOTERS");
-        is_voters && !text.starts_with('#') && self.paste.add_static_voters(value)
-    }
-}
-
-impl Paste {
-    /// Adds a setting of one broker, which says nothing about the others.
-    #[doc(hidden)]
-    pub fn add_broker_setting(&mut self, id: u32, name: &str, value: &str) {
-        match name {
-            MIN_ISR | UNCLEAN => {
-                self.broker_overrides.insert((name.to_owned(), value.to_owned()));
-                self.broker_settings.insert((Some(id), name.to_owned(), value.to_owned()));
-            }
-            ROLES => {
-                self.has_combined_nodes |= value.contains("broker") && value.contains("controller")
-            }
-            VOTERS => drop(self.add_static_voters(value)),
-            _ => {}
-        }
-    }
-
-    /// Adds a setting of the whole cluster, or one from a broker's full list.
-    pub(super) fn add_default(&mut self, broker: Option<u32>, name: String, value: String) {
-        self.broker_settings.insert((broker, name.clone(), value.clone()));
-        self.defaults.insert((name, value));
-    }
-
-    /// Adds `1@host:9093,2@host:9093`, and returns whether that names any voter.
-    fn add_static_voters(&mut self, value: &str) -> bool {
-        let id = |voter: &str| {
-            voter.split_once('@')?.0.trim_matches([' ', '"', '\'']).parse::<u32>().ok()
-        };
-        let ids: BTreeSet<u32> = value.split(',').filter_map(id).insert_all();
-        let has_any = !ids.is_empty();
-        self.static_voters.extend(has_any.then_some(ids));
-        has_any
+        is_voters
+            && !text.starts_with('#')
+            && self.paste.inventory.add_static_voters(self.line, value)
     }
 }

@@ -4,41 +4,35 @@ use std::collections::BTreeMap;
 
 use highwater_protocol::version::Release;
 
+use super::inventory::{ClusterFact, Feature, Features};
 use super::reader::Reader;
 use crate::snapshot::ELR_FEATURE;
 
-/// The finalized levels that decide a rule, apart from ELR. A level is `None` if the input does not show it.
-#[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
-#[doc(hidden)]
-pub struct Features {
-    /// The release of `metadata.version`. Only a KRaft cluster has one.
-    pub metadata: Option<Release>,
-    pub kraft: Option<i16>,
-    pub group: Option<i16>,
-    pub transaction: Option<i16>,
-}
-
-#[doc(hidden)]
-impl Features {
-    pub const METADATA: &str = "metadata.version";
-    pub const KRAFT: &str = "kraft.version";
-    pub const GROUP: &str = "group.version";
-    pub const TRANSACTION: &str = "transaction.version";
-
-    /// A KRaft broker leaves out the features at level 0.
-    pub(super) fn of_snapshot(levels: &BTreeMap<String, i16>) -> Features {
-        let metadata = levels.get(Features::METADATA).copied().and_then(Release::of_metadata_level);
-        let level = |name: &str| metadata.map(|_| levels.get(name).copied().unwrap_or(0));
-        Features {
-            metadata,
-            kraft: level(Features::KRAFT),
-            group: level(Features::GROUP),
-            transaction: level(Features::TRANSACTION),
-        }
-    }
+fn numbered(name: &str, level: i16) -> Option<Feature> {
+    Some(match name {
+        Features::METADATA => Feature::Metadata(Release::of_metadata_level(level)?),
+        Features::KRAFT => Feature::Kraft(level),
+        Features::GROUP => Feature::Group(level),
+        Features::TRANSACTION => Feature::Transaction(level),
+        ELR_FEATURE => Feature::Elr(level > 0),
+        _ => return None,
+    })
 }
 
 impl Reader {
+    /// A broker leaves out the features at level 0, and with ZooKeeper has none.
+    pub(super) fn snapshot_features(&mut self, levels: &BTreeMap<String, i16>) {
+        let feature = |name: &str| numbered(name, levels.get(name).copied().unwrap_or(0));
+        let metadata =
+            feature(Features::METADATA).filter(|_| levels.contains_key(Features::METADATA));
+        let of_kraft = [Features::KRAFT, Features::GROUP, Features::TRANSACTION]
+            .into_iter()
+            .filter(|_| metadata.is_some());
+        for feature in of_kraft.chain([ELR_FEATURE]).filter_map(feature).chain(metadata) {
+            self.add_cluster(ClusterFact::Feature(feature));
+        }
+    }
+
     pub(super) fn feature(&mut self, words: &[&str]) -> bool {
         let ["Feature:", name, columns @ ..] = words else { return false };
         // The tool prints a `metadata.version` that it has no name for as `UNKNOWN 33`.
@@ -51,20 +45,16 @@ impl Reader {
         else {
             return false;
         };
-        let (paste, level) = (&mut self.paste, finalized.parse::<i16>().ok());
-        match *name {
-            Features::METADATA => {
-                let numbered = max.parse().ok().and_then(Release::of_metadata_level);
-                paste.version =
-                    Some(numbered.map_or(max.to_owned(), |release| release.to_string()));
-                paste.features.metadata =
-                    level.map_or_else(|| release_in(finalized), Release::of_metadata_level);
-            }
-            Features::KRAFT => paste.features.kraft = level,
-            Features::GROUP => paste.features.group = level,
-            Features::TRANSACTION => paste.features.transaction = level,
-            ELR_FEATURE => paste.elr = level.map(|level| level > 0),
-            _ => {}
+        let mut feature = finalized.parse().ok().and_then(|level| numbered(name, level));
+        if *name == Features::METADATA {
+            let release = max.parse().ok().and_then(Release::of_metadata_level);
+            self.add_cluster(ClusterFact::Version(
+                release.map_or(max.to_owned(), |release| release.to_string()),
+            ));
+            feature = feature.or(release_in(finalized).map(Feature::Metadata));
+        }
+        if let Some(feature) = feature {
+            self.add_cluster(ClusterFact::Feature(feature));
         }
         true
     }

@@ -3,6 +3,7 @@
 use highwater_input::wrapped::{Joined, join_json};
 use serde::de::IgnoredAny;
 
+use super::inventory::ClusterFact;
 use super::reader::Reader;
 use super::{Doubt, Parsed, SkipReason, count_line_breaks, error, snapshot};
 use crate::described::{DescriptionError, Wanted};
@@ -63,8 +64,9 @@ impl Reader {
             self.end_record()?;
             self.skip(json, SkipReason::Unrecognized);
             // `--generate` prints the current assignment, and then the plan.
-            self.paste.doubts.retain(|doubt| !matches!(doubt, Doubt::Plan(_)));
-            self.paste.doubts.insert(Doubt::Plan(self.line));
+            let is_plan = |fact: &ClusterFact| matches!(fact, ClusterFact::Doubt(Doubt::Plan(_)));
+            self.paste.inventory.forget_cluster(self.line, is_plan);
+            self.add_cluster(ClusterFact::Doubt(Doubt::Plan(self.line)));
         } else {
             return Ok(false);
         }

@@ -2,6 +2,7 @@
 
 use serde::Deserialize;
 
+use super::inventory::ClusterFact;
 use super::reader::{Context, Reader};
 use super::topics::broker_list;
 use super::{Parsed, SkipReason, error};
@@ -16,6 +17,7 @@ pub(super) fn has_topic_data(text: &str) -> bool {
 
 #[derive(Deserialize)]
 pub(super) struct Metadata {
+    controllerid: Option<i64>,
     #[serde(default)]
     brokers: Vec<Node>,
     topics: Vec<Topic>,
@@ -47,9 +49,13 @@ impl Reader {
         if !metadata.brokers.is_empty() {
             self.add_running_brokers(metadata.brokers.iter().map(|node| node.id).collect());
         }
+        if let Some(id) = metadata.controllerid {
+            self.add_cluster(ClusterFact::Controller(id.try_into().ok()));
+        }
         let ids = |nodes: Vec<Node>| nodes.into_iter().map(|node| node.id).collect();
         for Topic { topic, partitions } in metadata.topics {
             let index = self.topic(&topic, self.line)?;
+            self.begin_topic(index, None, self.line);
             self.paste.topics[index].partition_count = u32::try_from(partitions.len()).ok();
             for Partition { partition, leader, replicas, isrs } in partitions {
                 let partition = DescribedPartition {
@@ -59,7 +65,7 @@ impl Reader {
                     isr: ids(isrs),
                     ..DescribedPartition::default()
                 };
-                self.partition(index, partition, self.line)?;
+                self.partition(index, partition, &[], self.line)?;
             }
         }
         Ok(())
@@ -116,6 +122,9 @@ impl Reader {
                 {
                     self.add_status(id, true);
                     self.kcat_brokers.push(id);
+                    if words.get(start + 4) == Some(&"(controller)") {
+                        self.add_cluster(ClusterFact::Controller(Some(id)));
+                    }
                     if self.brokers_to_come == 1 {
                         self.add_running_brokers(self.kcat_brokers.iter().copied().collect());
                     }
@@ -126,6 +135,7 @@ impl Reader {
                 {
                     self.end_record()?;
                     let index = self.topic(name.trim_matches('"'), self.line)?;
+                    self.begin_topic(index, None, self.line);
                     self.paste.topics[index].partition_count = Some(count);
                     self.context = Context::KcatTopic(index);
                 }
@@ -135,7 +145,7 @@ impl Reader {
                     else {
                         return Err(error(self.line, text, Wanted::KcatPartition));
                     };
-                    self.partition(index, partition, self.line)?;
+                    self.partition(index, partition, &[], self.line)?;
                     partitions += 1;
                 }
                 _ => continue,

@@ -7,7 +7,7 @@
 
 #[doc(hidden)]
 pub mod blocks;
-mod brokers;
+mod changes;
 mod configs;
 mod doubt;
 mod features;
@@ -20,10 +20,10 @@ mod json;
 mod kcat;
 mod nodes;
 mod other_lines;
+mod partitions;
 mod quorum;
 mod rates;
 mod reader;
-mod replaced_voters;
 mod routine;
 mod sizes;
 mod snapshot;
@@ -32,12 +32,10 @@ mod stops;
 mod strimzi;
 #[doc(hidden)]
 pub mod throttles;
+mod topic_settings;
 mod topics;
 
 use std::collections::{BTreeMap, BTreeSet};
-use std::ops::RangeInclusive;
-
-use highwater_protocol::version::{MetadataMode, Release};
 
 use crate::described::{DescribedTopic, DescriptionError, Wanted};
 use crate::snapshot::Source;
@@ -45,8 +43,9 @@ use blocks::compose::Format;
 use blocks::{Block, Input};
 #[doc(hidden)]
 pub use doubt::Doubt;
+use inventory::ClusterFact;
 #[doc(hidden)]
-pub use features::Features;
+pub use inventory::Features;
 
 /// The most partitions of a paste.
 pub const MAX_PARTITIONS: usize = 500_000;
@@ -105,66 +104,15 @@ pub struct Paste {
     pub topic_count: usize,
     /// The lines that were not read.
     pub skipped: Vec<SkippedLine>,
-    /// The name and value of each setting in `defaults` and `broker_overrides`, after its broker, unless all have it.
-    #[doc(hidden)]
-    pub broker_settings: BTreeSet<(Option<u32>, String, String)>,
-    /// The brokers whose `min.insync.replicas` is known to be a dynamic setting of their own.
-    #[doc(hidden)]
-    pub with_dynamic_min_isr: BTreeSet<u32>,
-    /// Each value of `controller.quorum.voters`.
-    #[doc(hidden)]
-    pub static_voters: BTreeSet<BTreeSet<u32>>,
-    /// Whether `kafka-metadata-quorum.sh` gave `voters`. Otherwise they are all the static ones.
-    #[doc(hidden)]
-    pub has_current_voters: bool,
-    /// Whether the text says how far the voters are behind.
-    #[doc(hidden)]
-    pub has_voter_lag: bool,
-    /// Voters that fetch, but have not caught up.
-    #[doc(hidden)]
-    pub lagging_voters: BTreeSet<u32>,
-    /// The stale voters whose node has a new directory id, each with its old directory id if the input has that.
-    #[doc(hidden)]
-    pub replaced_voters: BTreeMap<u32, Option<String>>,
-    /// The finalized levels.
-    #[doc(hidden)]
-    pub features: Features,
-    /// Whether a voter is behind, and the text doesn't say which.
-    #[doc(hidden)]
-    pub has_unnamed_lagging_voter: bool,
-    /// The line on which the quorum failed to answer, or had no leader.
-    #[doc(hidden)]
-    pub quorum_error: Option<usize>,
-    /// The nodes that a tool could not reach.
-    #[doc(hidden)]
-    pub unreachable: BTreeSet<u32>,
-    /// The line and the numbers of each list like `[1, 2]` whose command is not known.
-    #[doc(hidden)]
-    pub unexplained_lists: Vec<(usize, BTreeSet<u32>)>,
-    /// When the snapshot was taken, if there is one.
-    #[doc(hidden)]
-    pub taken_at: Option<String>,
-    /// The releases that the brokers' request versions allow.
-    #[doc(hidden)]
-    pub releases: Option<RangeInclusive<Release>>,
-    /// Where the metadata is.
-    #[doc(hidden)]
-    pub mode: Option<MetadataMode>,
-    /// Whether some broker is known to be a controller too.
-    #[doc(hidden)]
-    pub has_combined_nodes: bool,
-    /// Why the input supports no all-clear.
-    #[doc(hidden)]
-    pub doubts: BTreeSet<Doubt>,
     /// The running brokers that a snapshot could not connect to.
     #[doc(hidden)]
     pub unreached: Vec<u32>,
-    /// The facts about brokers and partitions, each with its line. `brokers` and `unreachable` are derived from them.
+    /// The facts, each with its line. [`read`] derives the fields from `brokers` to `controller` from them, except for `hints`.
     #[doc(hidden)]
     pub inventory: inventory::Inventory,
-    /// The topic and number of each partition in a consumer group's table or an offset checkpoint.
+    /// When the snapshot was taken, if there is one.
     #[doc(hidden)]
-    pub partitions_in_files: BTreeSet<(String, u32)>,
+    pub taken_at: Option<String>,
     /// Whether the log of a broker or a controller was read.
     #[doc(hidden)]
     pub has_server_log: bool,
@@ -188,6 +136,24 @@ impl Paste {
     pub fn locate(&self, line: usize) -> (&str, usize) {
         let input = self.inputs.iter().rfind(|(_, before)| *before < line);
         input.map_or(("", line), |(name, before)| (name, line - before))
+    }
+
+    /// Fills the released fields that repeat the inventory.
+    fn summarize(mut self) -> Paste {
+        let inventory = &self.inventory;
+        let (liveness, quorum, release) =
+            (inventory.liveness(), inventory.quorum(), inventory.release());
+        let settings = inventory.settings(|_, _| true);
+        (self.brokers, self.lists_running_brokers) =
+            (liveness.brokers, liveness.lists_running_brokers);
+        (self.defaults, self.broker_overrides) = (settings.defaults, settings.overrides);
+        (self.version, self.elr) = (release.version, release.elr);
+        (self.voters, self.stale_voters, self.controller) =
+            (quorum.voters, quorum.stale_voters, quorum.controller);
+        if self.voters.is_empty() {
+            self.voters.extend(quorum.configured_voters.into_iter().flatten());
+        }
+        self
     }
 }
 
@@ -292,19 +258,23 @@ pub enum OtherFile {
 /// A data line is damaged, the text has no topic, or it is too large.
 pub fn read(text: &str) -> Result<Paste, DescriptionError> {
     with_topics(reader::Reader::read(&[text.into()], Default::default())?.paste)
+        .map(Paste::summarize)
 }
 
 fn with_topics(paste: Paste) -> Parsed<Paste> {
     if !paste.topics.is_empty() {
         return Ok(paste);
     }
-    if let Some(Doubt::Plan(line)) =
-        paste.doubts.iter().find(|doubt| matches!(doubt, Doubt::Plan(_)))
+    let mut facts = paste.inventory.cluster.iter();
+    if let Some(plan) = facts.find(|entry| matches!(entry.fact, ClusterFact::Doubt(Doubt::Plan(_))))
     {
-        return Err(error(*line, "", Wanted::TopicsOfPlan));
+        return Err(error(plan.line, "", Wanted::TopicsOfPlan));
     }
     if paste.sources.contains("kafka-log-dirs.sh") {
         return Err(error(1, "", Wanted::TopicsOfSizes));
+    }
+    if let Some(tool) = paste.sources.iter().find(|source| source.ends_with(".sh")) {
+        return Err(error(1, tool, Wanted::TopicsOfTool));
     }
     Err(match paste.skipped.iter().find(|skipped| skipped.reason != SkipReason::Noise) {
         Some(skipped) => error(skipped.line, &skipped.text, Wanted::DescribedLine),

@@ -2,6 +2,8 @@
 
 use std::collections::BTreeSet;
 
+use highwater_protocol::version::MetadataMode;
+
 use super::inventory::{BrokerFact, ClusterFact};
 use super::reader::{Context, Reader};
 use super::{Parsed, error, gaps, harmless, routine};
@@ -34,6 +36,10 @@ impl Reader {
         Ok(true)
     }
 
+    pub(super) fn add_cluster(&mut self, fact: ClusterFact) {
+        self.paste.inventory.add_cluster(self.line, fact);
+    }
+
     pub(super) fn add_broker(&mut self, id: u32, fact: BrokerFact) {
         self.paste.inventory.add_broker(id, self.line, fact);
     }
@@ -44,8 +50,12 @@ impl Reader {
 
     /// Adds a list that has every running broker.
     pub(super) fn add_running_brokers(&mut self, ids: BTreeSet<u32>) {
+        let inventory = &mut self.paste.inventory;
+        for id in Vec::from_iter(inventory.brokers.keys().copied()) {
+            inventory.forget_broker(id, self.line, |fact| *fact == BrokerFact::Running);
+        }
         ids.iter().for_each(|id| self.add_broker(*id, BrokerFact::Running));
-        self.paste.inventory.add_cluster(self.line, ClusterFact::RunningBrokers(ids));
+        self.add_cluster(ClusterFact::RunningBrokers(ids));
     }
 
     pub(super) fn set_rack(&mut self, id: u32, rack: &str) {
@@ -81,11 +91,9 @@ impl Reader {
             if result.contains("ERROR") {
                 self.add_broker(id, BrokerFact::Unreachable);
             } else {
-                // Within one input, an answer is known to be newer than the failure above it.
-                let entries = self.paste.inventory.brokers.entry(id).or_default();
-                entries.retain(|entry| {
-                    entry.fact != BrokerFact::Unreachable || entry.line < self.first_line
-                });
+                self.paste
+                    .inventory
+                    .forget_broker(id, self.line, |fact| *fact == BrokerFact::Unreachable);
                 self.add_status(id, fenced == "false");
             }
             self.context = Context::ApiVersions;
@@ -100,12 +108,17 @@ impl Reader {
 
     /// Reads `[1, 2, 3]`. Without its command, the list is only noted.
     fn registered_brokers(&mut self, text: &str) -> bool {
-        let Some(Ok(ids)) = text.starts_with('[').then(|| serde_json::from_str(text)) else {
+        let Some(Ok(ids)) =
+            text.starts_with('[').then(|| serde_json::from_str::<BTreeSet<u32>>(text))
+        else {
             return false;
         };
         if !lists_brokers(&self.command) {
-            self.paste.unexplained_lists.push((self.line, ids));
+            self.add_cluster(ClusterFact::UnexplainedList(ids));
             return false;
+        }
+        if !ids.is_empty() {
+            self.add_cluster(ClusterFact::Mode(MetadataMode::ZooKeeper));
         }
         self.add_running_brokers(ids);
         self.command.clear();

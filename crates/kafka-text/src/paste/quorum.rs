@@ -1,35 +1,27 @@
 //! Reads the members of the controller quorum, and how far behind they are (`MetadataQuorumCommand`).
 
-use std::collections::{BTreeMap, BTreeSet};
-
 use highwater_protocol::quorum::{FETCH_TIMEOUT, NO_OP_INTERVAL};
+use highwater_protocol::version::MetadataMode;
 
-use super::inventory::ClusterFact;
+use super::inventory::{ClusterFact, Entry, Member, Progress, Quorum};
 use super::reader::{Context, Reader};
-use super::replaced_voters::{Member, Members};
 use super::topics::broker_list;
-use super::{Parsed, Paste, SkipReason, error};
+use super::{Parsed, SkipReason, error};
 use crate::described::Wanted;
 
-/// What has been read about the quorum, beyond what the paste keeps.
+/// The latest output of each kind in the current input.
 #[derive(Default)]
 pub(super) struct QuorumOutput {
     /// Whether the latest command is `kafka-metadata-quorum.sh`, and has not answered.
     pub(super) is_awaited: bool,
-    /// The lag of the voter that is furthest behind.
+    /// The line on which a voter was last added or removed.
+    pub(super) changed_on: usize,
+    /// Each field of `--status` replaces its earlier value, since `grep` may have removed the others.
+    status: Option<Entry<Quorum>>,
     max_lag: Lag,
-    /// The line that last gave it.
-    status_line: usize,
-    /// The voters that `--replication` lists.
-    listed: BTreeSet<u32>,
-    /// The line of the last of them.
-    listed_line: usize,
-    /// The members in the latest output of `--status`.
-    in_status: Members,
-    /// The members in the latest output of `--replication`.
-    in_table: Members,
-    /// The nodes that fetch in each output of `--replication`, by the line of its header.
-    fetching: BTreeMap<usize, BTreeSet<u32>>,
+    table: Option<Entry<Quorum>>,
+    /// The first failure that no answer has followed.
+    failure: Option<usize>,
 }
 
 /// The columns of `--replication`, and the leader's values in those with times.
@@ -61,27 +53,44 @@ impl Lag {
 
     /// The limit is `controller.quorum.fetch.timeout.ms`, as in Strimzi's `KafkaQuorumCheck`. Without a time, it is what
     /// an idle leader writes meanwhile.
-    fn is_behind(self) -> bool {
-        match self.millis {
+    pub(super) fn progress(self) -> Progress {
+        let is_behind = match self.millis {
             Some(millis) => millis > FETCH_TIMEOUT,
             None => self.records > (FETCH_TIMEOUT / NO_OP_INTERVAL) as i64,
-        }
+        };
+        if is_behind { Progress::Behind } else { Progress::CaughtUp }
     }
 }
 
-/// Whether a voter or an observer still fetches. A time is -1 if it is unknown, and before 3.3 even the leader has none.
-pub(super) fn is_fetching(fetched: i64, leader_fetched: i64) -> bool {
-    leader_fetched < 0 || fetched >= 0 && fetched.abs_diff(leader_fetched) <= FETCH_TIMEOUT
-}
+impl Member {
+    /// A time is -1 if it is unknown, and before 3.3 even the leader has none.
+    /// A directory id ends up in a command, so only a valid one is kept.
+    pub(super) fn new(
+        id: u32,
+        directory: Option<&str>,
+        fetched: i64,
+        leader_fetched: i64,
+    ) -> Member {
+        const UUID_LENGTH: usize = 22;
+        let is_uuid = |text: &&str| {
+            text.len() == UUID_LENGTH
+                && text.bytes().all(|byte| byte.is_ascii_alphanumeric() || b"-_".contains(&byte))
+        };
+        let fetch_age = (fetched >= 0).then(|| fetched.abs_diff(leader_fetched));
+        Member {
+            id,
+            directory: directory.filter(is_uuid).map(str::to_owned),
+            fetch_age,
+            may_fetch: leader_fetched < 0
+                || fetch_age.is_some_and(|millis| millis <= FETCH_TIMEOUT),
+            progress: None,
+        }
+    }
 
-impl Paste {
-    pub(super) fn add_voter(&mut self, id: u32, fetches: bool, lag: Lag) {
-        self.voters.insert(id);
-        self.has_voter_lag = true;
-        if !fetches {
-            self.stale_voters.insert(id);
-        } else if lag.is_behind() {
-            self.lagging_voters.insert(id);
+    pub(super) fn with_lag(self, lag: Lag) -> Member {
+        Member {
+            progress: Some(if self.may_fetch { lag.progress() } else { Progress::Stopped }),
+            ..self
         }
     }
 }
@@ -93,37 +102,33 @@ impl Reader {
         let line = self.line;
         let damaged = || error(line, text, Wanted::WholeRow);
         let number = || value.split_whitespace().next()?.parse::<i64>().ok();
+        let QuorumOutput { status, max_lag, failure, .. } = &mut self.quorum;
+        let (mut quorum, mut latest) = (Quorum::default(), line);
+        if let Some(earlier) = status {
+            (quorum, latest) = (earlier.fact.clone(), earlier.line);
+        }
         match name.trim_end() {
             "LeaderId" => {
-                self.paste.controller = number().and_then(|id| id.try_into().ok());
-                self.paste.quorum_error = self.paste.controller.is_none().then_some(line);
+                quorum.leader = number().and_then(|id| id.try_into().ok());
+                *failure = quorum.leader.is_none().then_some(line);
             }
             "CurrentVoters" => {
-                let voters = members(value).ok_or_else(damaged)?;
-                self.paste.voters.extend(voters.iter().map(|voter| voter.id));
-                self.quorum.in_status = Members { voters, observers: Vec::new() };
+                (quorum.voters, quorum.observers) = (members(value).ok_or_else(damaged)?, None)
             }
-            "CurrentObservers" => {
-                let Some(observers) = members(value) else { return Ok(true) };
-                let voters = &self.quorum.in_status.voters;
-                // The output has no times, but the leader drops a silent observer after `OBSERVER_SESSION_TIMEOUT`.
-                if !voters.is_empty() {
-                    let ids = voters.iter().chain(&observers).map(|member| member.id).collect();
-                    self.paste.inventory.add_cluster(line, ClusterFact::FetchingNodes(ids));
-                }
-                self.quorum.in_status.observers = observers;
-            }
+            "CurrentObservers" => quorum.observers = members(value),
             "MaxFollowerLag" => {
-                self.quorum.max_lag = Lag { records: number().ok_or_else(damaged)?, millis: None };
-                self.quorum.status_line = line;
+                *max_lag = Lag { records: number().ok_or_else(damaged)?, millis: None };
+                (quorum.slowest_voter, latest) = (Some(max_lag.progress()), line);
             }
             "MaxFollowerLagTimeMs" => {
-                self.quorum.max_lag.millis = number().ok_or_else(damaged)?.try_into().ok();
-                self.quorum.status_line = line;
+                max_lag.millis = number().ok_or_else(damaged)?.try_into().ok();
+                (quorum.slowest_voter, latest) = (Some(max_lag.progress()), line);
             }
-            "ClusterId" | "LeaderEpoch" | "HighWatermark" => {}
+            "ClusterId" | "LeaderEpoch" | "HighWatermark" => return Ok(true),
             _ => return Ok(false),
         }
+        // The description is as old as the lag that it gives.
+        *status = Some(Entry { line: latest, fact: quorum });
         Ok(true)
     }
 
@@ -131,7 +136,6 @@ impl Reader {
     pub(super) fn replication(&mut self, words: &[&str]) -> bool {
         let column = |name| words.iter().position(|word| *word == name);
         if let Some(fetched) = column("LastFetchTimestamp") {
-            self.quorum.in_table = Members::default();
             self.context = Context::Replication(Table {
                 header_line: self.line,
                 directory: column("DirectoryId"),
@@ -160,34 +164,38 @@ impl Reader {
             return false;
         };
         let directory = table.directory.and_then(|column| words.get(column).copied());
+        if *status == "Leader" {
+            self.quorum.failure = None;
+            self.context = Context::Replication(Table {
+                leader_fetched: fetched,
+                leader_caught_up: caught_up,
+                ..table
+            });
+        }
+        self.quorum.table.take_if(|earlier| earlier.line != table.header_line);
+        let empty = || Entry {
+            line: table.header_line,
+            fact: Quorum { observers: Some(Vec::new()), ..Quorum::default() },
+        };
+        let quorum = &mut self.quorum.table.get_or_insert_with(empty).fact;
         let member = Member::new(id, directory, fetched, table.leader_fetched);
-        let fetches = *status == "Leader" || is_fetching(fetched, table.leader_fetched);
-        if fetches {
-            self.quorum.fetching.entry(table.header_line).or_default().insert(id);
-        }
         match *status {
-            "Observer" => {
-                self.quorum.in_table.observers.push(member);
-                return true;
-            }
+            "Observer" => quorum.observers.get_or_insert_default().push(member),
             "Leader" => {
-                self.paste.controller = Some(id);
-                self.paste.quorum_error = None;
-                let table = Table { leader_fetched: fetched, leader_caught_up: caught_up, ..table };
-                self.context = Context::Replication(table);
+                quorum.leader = Some(id);
+                quorum
+                    .voters
+                    .push(Member::new(id, directory, fetched, fetched).with_lag(Lag::default()));
             }
-            _ => {
-                self.quorum.in_table.voters.push(member);
-                self.paste.add_voter(
-                    id,
-                    fetches && fetched >= 0,
-                    Lag::new(records, caught_up, table.leader_caught_up),
-                );
+            _ if fetched < 0 => {
+                quorum.voters.push(Member { progress: Some(Progress::Stopped), ..member })
             }
+            _ => quorum.voters.push(member.with_lag(Lag::new(
+                records,
+                caught_up,
+                table.leader_caught_up,
+            ))),
         }
-        self.paste.voters.insert(id);
-        self.quorum.listed.insert(id);
-        self.quorum.listed_line = self.line;
         true
     }
 
@@ -198,35 +206,31 @@ impl Reader {
         self.quorum.is_awaited |= MARKS.iter().any(|mark| text.contains(mark));
         if self.quorum.is_awaited {
             // A cluster with ZooKeeper has no quorum to describe.
-            if !text.contains("UnsupportedVersionException") {
-                self.paste.quorum_error.get_or_insert(self.line);
+            if text.contains("UnsupportedVersionException") {
+                self.add_cluster(ClusterFact::Mode(MetadataMode::ZooKeeper));
+            } else {
+                self.quorum.failure.get_or_insert(self.line);
             }
             self.skip(text, SkipReason::Unrecognized);
         }
         self.quorum.is_awaited
     }
 
-    /// `--status` doesn't say who is behind. `--replication` does, if it lists every voter and is newer or names one.
+    /// Adds what the current input has shown.
     pub(super) fn end_quorum(&mut self) {
-        for (line, ids) in std::mem::take(&mut self.quorum.fetching) {
-            self.paste.inventory.add_cluster(line, ClusterFact::FetchingNodes(ids));
+        let QuorumOutput { changed_on, status, table, failure, .. } =
+            std::mem::take(&mut self.quorum);
+        let mut outputs = Vec::from_iter(status.into_iter().chain(table));
+        if outputs.iter().any(|output| output.line > changed_on) {
+            outputs.retain(|output| output.line > changed_on);
         }
-        let QuorumOutput { max_lag, status_line, listed, listed_line, in_status, in_table, .. } =
-            &self.quorum;
-        let paste = &mut self.paste;
-        let names_one = !paste.stale_voters.is_empty() || !paste.lagging_voters.is_empty();
-        let is_settled = paste.voters.is_subset(listed) && (status_line < listed_line || names_one);
-        paste.has_voter_lag |= *status_line > 0;
-        paste.has_unnamed_lagging_voter = max_lag.is_behind() && !is_settled;
-
-        paste.replaced_voters.extend(in_table.replaced());
-        // If no voter is behind, the observer in `--status` is what a repair has left.
-        if !is_settled && (*status_line == 0 || max_lag.is_behind()) {
-            paste
-                .replaced_voters
-                .extend(in_status.replaced().filter(|(id, _)| paste.controller != Some(*id)));
+        let inventory = &mut self.paste.inventory;
+        for Entry { line, fact } in outputs {
+            inventory.add_cluster(line, ClusterFact::Quorum(fact));
         }
-        paste.stale_voters.extend(paste.replaced_voters.keys());
+        if let Some(line) = failure {
+            inventory.add_cluster(line, ClusterFact::QuorumFailed);
+        }
     }
 }
 

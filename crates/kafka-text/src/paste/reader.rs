@@ -7,9 +7,10 @@ use highwater_input::{is_log, is_noise, is_prompt, strip_markup, unquote};
 
 use super::configs::{self, Owner};
 use super::gaps::is_stack_frame;
-use super::inventory::PartitionFact;
+use super::inventory::{ClusterFact, Rate, Throttle};
 use super::nodes::lists_brokers;
 use super::other_lines::OtherLines;
+use super::partitions::Outputs;
 use super::quorum::{QuorumOutput, Table};
 use super::snapshot_time::SnapshotTime;
 use super::stops::Stops;
@@ -20,7 +21,7 @@ use super::{
     count_line_breaks, error, excerpt,
 };
 use super::{gaps, harmless, rates, sizes};
-use crate::described::{DescribedPartition, DescribedTopic, Wanted};
+use crate::described::{DescribedTopic, Limit, Wanted};
 
 /// A longer line is not split into words. kcat's output for the most partitions fits, also if its lines are joined.
 const MAX_LINE_BYTES: usize = 32 << 20;
@@ -52,9 +53,17 @@ pub(super) struct Reader {
     /// The line up to which the text is known not to be JSON.
     pub(super) invalid_json_until: usize,
     topic_indices: BTreeMap<String, usize>,
-    partition_count: usize,
+    pub(super) outputs: Outputs,
+    /// The outputs of `kafka-log-dirs.sh` in the current input.
+    pub(super) log_dirs: Vec<sizes::Coverage>,
+    /// Whether the next line may continue a setting of `kafka-configs.sh`.
+    pub(super) is_setting_wrapped: bool,
+    /// The rates that the current list of settings has replaced.
+    pub(super) former_rates: Vec<(Throttle, Rate)>,
     /// The latest command.
     pub(super) command: String,
+    /// The line on which it begins.
+    pub(super) command_line: usize,
     command_continues: bool,
     stops: Stops,
     /// The first line of the current input.
@@ -71,7 +80,7 @@ impl Reader {
     /// Line numbers run through all texts, as if a line break joined them.
     pub(super) fn read(texts: &[Cow<'_, str>], other_lines: OtherLines) -> Parsed<Reader> {
         if texts.iter().map(|text| text.len()).sum::<usize>() > highwater_input::MAX_BYTES {
-            return Err(error(1, "", Wanted::SmallerInput));
+            return Err(error(1, "", Wanted::Within(Limit::Bytes)));
         }
         let texts = Vec::from_iter(texts.iter().map(|text| highwater_input::cleaned(text)));
         let mut time = SnapshotTime::default();
@@ -83,17 +92,11 @@ impl Reader {
             reader.end_input()?;
         }
         reader.end_snapshots()?;
-        reader.end_quorum();
         reader.end_strimzi();
         let paste = &mut reader.paste;
-        paste.summarize_brokers();
-        let stop = std::mem::take(&mut reader.stops).doubt(paste);
-        paste.doubts.extend(stop);
         paste.log_messages = std::mem::take(&mut reader.other_lines.messages);
-        paste.doubts.extend(std::mem::take(&mut reader.other_lines).doubts(&paste.topics));
-        paste.has_current_voters = !paste.voters.is_empty();
-        if !paste.has_current_voters {
-            paste.voters = paste.static_voters.iter().flatten().copied().collect();
+        for doubt in std::mem::take(&mut reader.other_lines).doubts(&paste.topics) {
+            paste.inventory.add_doubt(reader.line, doubt);
         }
         Ok(reader)
     }
@@ -116,7 +119,7 @@ impl Reader {
                 line.len()
             };
             if self.paste.skipped.len() > MAX_SKIPPED {
-                return Err(error(self.line, line, Wanted::FewerSkippedLines));
+                return Err(error(self.line, line, Wanted::Within(Limit::SkippedLines)));
             }
             self.line += count_line_breaks(&rest[..length]);
             rest = &rest[length..];
@@ -130,12 +133,14 @@ impl Reader {
         self.context = Context::None;
         self.command.clear();
         self.command_continues = false;
-        self.quorum.is_awaited = false;
+        self.end_quorum();
+        self.log_dirs.clear();
         self.brokers_to_come = 0;
         self.kcat_brokers.clear();
         self.other_lines.is_listing_settings = false;
-        self.stops.end_input();
+        std::mem::take(&mut self.stops).end_input(&mut self.paste.inventory);
         self.line += 1;
+        self.paste.inventory.end_input(self.line);
         self.first_line = self.line;
         Ok(())
     }
@@ -159,16 +164,18 @@ impl Reader {
         }
         let is_command = continues || is_command(text);
         if is_command || harmless::is_typed(text) {
-            self.stops.read(self.line, text);
+            self.stops.read(self.line, text, &mut self.paste.inventory);
         }
         if is_command {
+            self.end_record()?;
             self.command_continues = text.ends_with('\\') || text.ends_with(" ^");
             if !continues {
                 self.command.clear();
+                self.command_line = self.line;
             }
             self.command.extend([text, " "]);
             if !self.command_continues {
-                self.paste.inventory.add_command(self.line, &self.command);
+                self.read_command();
             }
             self.quorum.is_awaited = self.command.contains("kafka-metadata-quorum");
             self.context = Context::None;
@@ -178,8 +185,9 @@ impl Reader {
             if harmless::may_be_logged(text) {
                 self.other_lines.read(self.line, text);
             }
-            return self.end_record();
+            return Ok(());
         }
+        self.read_confirmation(text);
         let is_log = is_log(text) && !is_logged_output(text);
         // An exception's message can have a `=`, like a setting.
         let ends_configs = matches!(self.context, Context::Configs(_))
@@ -233,7 +241,7 @@ impl Reader {
             self.skip(text, SkipReason::Unrecognized);
         } else if resembles_partition(text) {
             return Err(error(self.line, text, Wanted::DescribedLine));
-        } else if self.paste.unexplained_lists.last().is_some_and(|(line, _)| *line == self.line) {
+        } else if self.is_unexplained_list() {
             self.skip(text, SkipReason::Unrecognized);
             return self.end_record();
         } else {
@@ -241,6 +249,13 @@ impl Reader {
             return self.end_record();
         }
         Ok(())
+    }
+
+    fn is_unexplained_list(&self) -> bool {
+        let last = self.paste.inventory.cluster.last();
+        last.is_some_and(|entry| {
+            entry.line == self.line && matches!(entry.fact, ClusterFact::UnexplainedList(_))
+        })
     }
 
     /// Whether a line continues the stack trace or the warning above it.
@@ -296,7 +311,7 @@ impl Reader {
         }
         let index = self.paste.topics.len();
         if index == MAX_PARTITIONS {
-            return Err(error(line, name, Wanted::SmallerInput));
+            return Err(error(line, name, Wanted::Within(Limit::Partitions)));
         }
         self.topic_indices.insert(name.to_owned(), index);
 
@@ -319,72 +334,9 @@ impl Reader {
         Ok(index)
     }
 
-    pub(super) fn add_offline(
-        &mut self,
-        topic: usize,
-        partition: u32,
-        line: usize,
-        offline: &[u32],
-    ) {
-        for id in offline {
-            let record = self.paste.inventory.topic(&self.paste.topics[topic].described.name);
-            record.add(partition, line, PartitionFact::Offline(*id));
-        }
-    }
-
-    /// Adds a partition. It may be repeated, also by another tool, if its state is the same.
-    pub(super) fn partition(
-        &mut self,
-        topic: usize,
-        new: DescribedPartition,
-        line: usize,
-    ) -> Parsed<()> {
-        validate(&new, line)?;
-        self.stops.note_partition();
-        if self.partition_count > MAX_PARTITIONS {
-            return Err(error(line, "", Wanted::SmallerInput));
-        }
-        let DescribedTopic { name, partitions, .. } = &mut self.paste.topics[topic].described;
-        let record = self.paste.inventory.topic(name);
-        let (index, earlier_line) =
-            record.description(new.number).unwrap_or((partitions.len(), line));
-        let Some(known) = partitions.get_mut(index) else {
-            record.add(new.number, line, PartitionFact::Replicas { index });
-            partitions.push(new);
-            self.partition_count += 1;
-            return Ok(());
-        };
-        if (known.leader, &known.replicas, known.isr.len())
-            != (new.leader, &new.replicas, new.isr.len())
-            || new.isr.iter().any(|id| !known.isr.contains(id))
-            || known.elr.is_some() && new.elr.is_some() && known.elr != new.elr
-        {
-            let wanted = Wanted::SameState { earlier_line, is_in_earlier_input: false };
-            return Err(error(line, &format!("{name}-{}", new.number), wanted));
-        }
-        if new.elr.is_some() || !new.adding.is_empty() || !new.removing.is_empty() {
-            *known = new;
-        }
-        Ok(())
-    }
-}
-
-fn validate(partition: &DescribedPartition, line: usize) -> Parsed<()> {
-    const MAX_REPLICAS: usize = 1_000;
-    let DescribedPartition { leader, replicas, isr, adding, removing, elr, .. } = partition;
-    if replicas.is_empty() {
-        return Err(error(line, "", Wanted::Brokers("Replicas:")));
-    }
-    for ids in [replicas, isr, adding, removing].into_iter().chain(elr) {
-        if ids.len() > MAX_REPLICAS || (1..ids.len()).any(|end| ids[..end].contains(&ids[end])) {
-            let ids: Vec<String> = ids.iter().map(u32::to_string).collect();
-            return Err(error(line, &ids.join(","), Wanted::BrokersOnce));
-        }
-    }
-    let mut members = isr.iter().chain(leader).chain(adding).chain(removing);
-    match members.find(|id| !replicas.contains(id)) {
-        Some(id) => Err(error(line, &id.to_string(), Wanted::KnownReplicas)),
-        None => Ok(()),
+    /// Whether the latest command's output has gone through a pipe.
+    pub(super) fn is_filtered(&self) -> bool {
+        self.command.contains('|')
     }
 }
 

@@ -1,5 +1,7 @@
 //! Reads log directories and the sizes of their logs from `kafka-log-dirs.sh --describe` (`LogDirsCommand`).
 
+use std::collections::BTreeSet;
+
 use serde::Deserialize;
 
 use super::inventory::{BrokerFact, ClusterFact, Directory, Log, PartitionFact};
@@ -13,6 +15,26 @@ pub(super) fn is_heading(line: &str) -> bool {
         || line
             .strip_prefix("Received log directory information from brokers ")
             .is_some_and(|ids| ids.split(',').all(|id| id.parse::<u32>().is_ok()))
+}
+
+/// What one output has covered.
+pub(super) struct Coverage {
+    line: usize,
+    brokers: BTreeSet<u32>,
+    topics: BTreeSet<String>,
+    has_broker_list: bool,
+}
+
+impl Coverage {
+    /// Outputs without a common broker may come from a loop whose `--broker-list` was not pasted.
+    fn includes(&self, earlier: &Coverage) -> bool {
+        let has_brokers = if self.has_broker_list {
+            self.brokers.is_superset(&earlier.brokers)
+        } else {
+            !self.brokers.is_disjoint(&earlier.brokers)
+        };
+        has_brokers && self.topics.is_superset(&earlier.topics)
+    }
 }
 
 #[derive(Deserialize)]
@@ -53,9 +75,14 @@ impl Reader {
             serde_json::from_str(json).map_err(|cause| self.invalid_json(&cause))?;
         self.paste.sources.insert("kafka-log-dirs.sh");
         let (inventory, line) = (&mut self.paste.inventory, self.line);
-        if !self.command.contains("--broker-list") {
-            let ids = brokers.iter().map(|answer| answer.broker).collect();
-            inventory.add_cluster(line, ClusterFact::AnsweringBrokers(ids));
+        let mut coverage = Coverage {
+            line,
+            brokers: brokers.iter().map(|answer| answer.broker).collect(),
+            topics: BTreeSet::new(),
+            has_broker_list: self.command.contains("--broker-list"),
+        };
+        if !coverage.has_broker_list {
+            inventory.add_cluster(line, ClusterFact::AnsweringBrokers(coverage.brokers.clone()));
         }
         for Broker { broker, log_dirs } in brokers {
             for (directory, log_dir) in (0..=u16::MAX).zip(&log_dirs) {
@@ -67,6 +94,9 @@ impl Reader {
                         parts.ok_or_else(|| error(line, partition, Wanted::Number("partition")))?;
                     let log = Log { broker, directory, size, is_future, is_behind: offset_lag > 0 };
                     inventory.topic(topic).add(number, line, PartitionFact::Log(log));
+                    if !coverage.topics.contains(topic) {
+                        coverage.topics.insert(topic.to_owned());
+                    }
                 }
             }
             let directories = log_dirs.into_iter().map(|log_dir| Directory {
@@ -77,6 +107,13 @@ impl Reader {
             inventory.add_broker(broker, line, BrokerFact::Running);
             inventory.add_broker(broker, line, BrokerFact::Directories(directories.collect()));
         }
+        for earlier in self
+            .log_dirs
+            .extract_if(.., |earlier| earlier.line < line && coverage.includes(earlier))
+        {
+            inventory.forget_log_dirs(earlier.line);
+        }
+        self.log_dirs.push(coverage);
         Ok(())
     }
 }

@@ -6,16 +6,18 @@ use highwater_protocol::sorting::InsertAll;
 use highwater_protocol::version::{MetadataMode, Release};
 use serde::Deserialize;
 
-use super::inventory::{BrokerFact, ClusterFact, Directory, Log, PartitionFact};
-use super::quorum::{Lag, is_fetching};
+use super::inventory::{self, BrokerSetting};
+use super::inventory::{
+    BrokerFact, ClusterFact, Directory, Listing, Log, Member, Origin, PartitionFact,
+};
+use super::quorum::Lag;
 use super::reader::Reader;
-use super::replaced_voters::{Member, Members};
 use super::throttles::REPLICAS;
-use super::{Doubt, Features, MIN_ISR, Parsed, UNCLEAN, error, excerpt};
+use super::{Doubt, MIN_ISR, Parsed, UNCLEAN, error, excerpt};
 use crate::described::{DescribedPartition, Wanted};
 use crate::snapshot::{
-    Absence, ELR_FEATURE, FORMAT, Fact, Freshness, LogDir, Mode, Quorum, QuorumMember, Setting,
-    Settings, Snapshot, Source, VERSION,
+    Absence, FORMAT, Fact, Freshness, LogDir, Mode, Quorum, QuorumMember, Setting, Settings,
+    Snapshot, Source, VERSION,
 };
 
 /// Whether a text has a snapshot's first field.
@@ -56,12 +58,15 @@ impl Reader {
             return Err(error(self.line, &snapshot.taken_at, Wanted::OneSnapshot));
         }
         self.paste.sources.insert("highwater snapshot");
-        self.paste.inventory.times.insert(self.line, excerpt(&snapshot.taken_at));
+        self.paste
+            .inventory
+            .origins
+            .insert(self.line, Origin::Snapshot(excerpt(&snapshot.taken_at)));
         self.snapshot_version(&snapshot)?;
         self.snapshot_brokers(&snapshot)?;
         drop(snapshot.brokers.take());
         self.snapshot_topics(&mut snapshot)?;
-        self.paste.doubts.extend(doubts(&snapshot));
+        doubts(&snapshot).for_each(|doubt| self.add_cluster(ClusterFact::Doubt(doubt)));
         Ok(())
     }
 
@@ -77,16 +82,16 @@ impl Reader {
                     .ok_or_else(|| error(self.line, name, Wanted::Number("release")))
             };
             let (oldest, newest) = (parse(&releases.oldest)?, parse(&releases.newest)?);
-            self.paste.releases = Some(oldest.min(newest)..=newest.max(oldest));
+            self.add_cluster(ClusterFact::Releases(oldest.min(newest)..=newest.max(oldest)));
         }
-        self.paste.mode = snapshot.metadata_mode.get().ok().map(|mode| match mode {
-            Mode::ZooKeeper => MetadataMode::ZooKeeper,
-            Mode::KRaft => MetadataMode::KRaft,
-        });
-        let features = snapshot.features.get().ok();
-        self.paste.elr = features.map(|all| all.get(ELR_FEATURE).is_some_and(|level| *level > 0));
-        if let Some(levels) = features {
-            self.paste.features = Features::of_snapshot(levels);
+        if let Ok(mode) = snapshot.metadata_mode.get() {
+            self.add_cluster(ClusterFact::Mode(match mode {
+                Mode::ZooKeeper => MetadataMode::ZooKeeper,
+                Mode::KRaft => MetadataMode::KRaft,
+            }));
+        }
+        if let Ok(levels) = snapshot.features.get() {
+            self.snapshot_features(levels);
         }
         Ok(())
     }
@@ -104,26 +109,39 @@ impl Reader {
         let mut topics = snapshot.topics.get().into_iter().flatten();
         let has_throttles = topics
             .any(|topic| topic.settings.get().is_ok_and(|all| all.contains_key(REPLICAS[0].0)));
+        let mut defaults = BTreeSet::new();
         for broker in brokers {
             if has_throttles && broker.settings.get().is_ok() {
                 self.add_broker(broker.id, BrokerFact::SettingsListed);
             }
-            for (name, setting) in broker.settings.get().into_iter().flatten() {
-                self.paste.inventory.add_rate(Some(broker.id), self.line, name, &setting.value);
-            }
-
             if let Some(Ok(dirs)) = broker.log_dirs.as_ref().map(Fact::get) {
                 self.snapshot_directories(broker.id, dirs);
             }
-            for (name, Setting { value, source }) in relevant(&broker.settings) {
-                if name == MIN_ISR && *source == Source::DynamicBrokerConfig {
-                    self.paste.with_dynamic_min_isr.insert(broker.id);
+            for (name, Setting { value, source }) in broker.settings.get().into_iter().flatten() {
+                if *source == Source::DynamicDefaultBrokerConfig {
+                    defaults.insert((name, value));
+                    continue;
                 }
-                let owner = (*source != Source::DynamicDefaultBrokerConfig).then_some(broker.id);
-                self.paste.add_default(owner, name.clone(), excerpt(value));
+                let is_dynamic = *source == Source::DynamicBrokerConfig;
+                let setting = BrokerSetting {
+                    name: name.clone(),
+                    value: excerpt(value),
+                    listing: Listing::All,
+                    is_dynamic,
+                };
+                self.paste.inventory.add_rate(Some(broker.id), self.line, name, value);
+                self.paste.inventory.add_setting(broker.id, self.line, setting);
             }
         }
-        self.paste.controller = snapshot.controller.get().ok().and_then(|id| (*id).try_into().ok());
+        for (name, value) in defaults {
+            self.paste.inventory.add_rate(None, self.line, name, value);
+            self.add_default(name, &excerpt(value));
+        }
+        if let (Ok(Mode::ZooKeeper), Ok(id)) =
+            (snapshot.metadata_mode.get(), snapshot.controller.get())
+        {
+            self.add_cluster(ClusterFact::Controller((*id).try_into().ok()));
+        }
         let fetching_nodes =
             snapshot.quorum.get().ok().and_then(|quorum| self.snapshot_quorum(quorum));
 
@@ -139,14 +157,11 @@ impl Reader {
                 .extract_if(.., |id| fetching_nodes.as_ref().is_none_or(|ids| ids.contains(id)))
                 .filter(|id| !fetching.is_some_and(|ids| ids.contains(id)))
                 .collect();
-            self.paste
-                .doubts
-                .extend((!unconfirmed.is_empty()).then_some(Doubt::NotReached(unconfirmed)));
+            if !unconfirmed.is_empty() {
+                self.add_cluster(ClusterFact::Doubt(Doubt::NotReached(unconfirmed)));
+            }
         }
         unreachable.into_iter().for_each(|id| self.add_broker(id, BrokerFact::Unreachable));
-        if let Some(ids) = fetching_nodes {
-            self.paste.inventory.add_cluster(self.line, ClusterFact::FetchingNodes(ids));
-        }
         Ok(())
     }
 
@@ -169,39 +184,44 @@ impl Reader {
 
     /// Returns the nodes that fetch from the quorum's leader, if it has one.
     fn snapshot_quorum(&mut self, quorum: &Quorum) -> Option<BTreeSet<u32>> {
-        self.paste.voters.extend(quorum.voters.iter().map(|voter| voter.id));
-        self.paste.controller = quorum.leader.try_into().ok();
-        let Some(leader) = quorum.voters.iter().find(|it| Some(it.id) == self.paste.controller)
+        let Some(leader) =
+            quorum.voters.iter().find(|voter| voter.id.try_into() == Ok(quorum.leader))
         else {
-            self.paste.doubts.insert(Doubt::NoController);
+            let voters =
+                quorum.voters.iter().map(|voter| Member::new(voter.id, None, -1, -1)).collect();
+            self.add_cluster(ClusterFact::Quorum(inventory::Quorum {
+                voters,
+                ..Default::default()
+            }));
+            self.add_cluster(ClusterFact::Controller(None));
             return None;
         };
-        let fetches = |node: &QuorumMember| {
-            is_fetching(node.last_fetch_timestamp, leader.last_fetch_timestamp)
-        };
-        for voter in &quorum.voters {
+        let member = |node: &QuorumMember| {
             let lag = Lag::new(
-                leader.log_end_offset.saturating_sub(voter.log_end_offset),
-                voter.last_caught_up_timestamp,
+                leader.log_end_offset.saturating_sub(node.log_end_offset),
+                node.last_caught_up_timestamp,
                 leader.last_caught_up_timestamp,
             );
-            self.paste.add_voter(voter.id, fetches(voter), lag);
-        }
-        let member = |node: &QuorumMember| {
-            Member::new(
-                node.id,
-                node.directory_id.as_deref(),
-                node.last_fetch_timestamp,
-                leader.last_fetch_timestamp,
-            )
+            let directory = node.directory_id.as_deref();
+            Member::new(node.id, directory, node.last_fetch_timestamp, leader.last_fetch_timestamp)
+                .with_lag(lag)
         };
-        let listed = Members {
-            voters: quorum.voters.iter().map(member).collect(),
-            observers: quorum.observers.iter().map(member).collect(),
+        let [voters, observers] = [&quorum.voters, &quorum.observers]
+            .map(|nodes| Vec::from_iter(nodes.iter().map(member)));
+        let fetching = voters
+            .iter()
+            .chain(&observers)
+            .filter(|node| node.may_fetch)
+            .map(|node| node.id)
+            .collect();
+        let described = inventory::Quorum {
+            leader: Some(leader.id),
+            voters,
+            observers: Some(observers),
+            slowest_voter: None,
         };
-        self.paste.replaced_voters.extend(listed.replaced());
-        let members = quorum.voters.iter().chain(&quorum.observers);
-        Some(members.filter(|node| fetches(node)).map(|node| node.id).collect())
+        self.add_cluster(ClusterFact::Quorum(described));
+        Some(fetching)
     }
 
     fn snapshot_topics(&mut self, snapshot: &mut Snapshot) -> Parsed<()> {
@@ -240,14 +260,15 @@ impl Reader {
                         .and_then(|it| it.last_known_elr.first())
                         .map(|id| (*id).into()),
                 };
-                self.add_offline(index, described.number, self.line, &partition.offline);
-                self.partition(index, described, self.line).map_err(|mut cause| {
-                    cause.found = excerpt(&format!(
-                        "{}-{}: {}",
-                        topic.name, partition.partition, cause.found
-                    ));
-                    cause
-                })?;
+                self.partition(index, described, &partition.offline, self.line).map_err(
+                    |mut cause| {
+                        cause.found = excerpt(&format!(
+                            "{}-{}: {}",
+                            topic.name, partition.partition, cause.found
+                        ));
+                        cause
+                    },
+                )?;
             }
         }
         Ok(())
@@ -279,9 +300,7 @@ fn doubts(snapshot: &Snapshot) -> impl Iterator<Item = Doubt> {
         Err(_) => Some(Doubt::Unconfirmed),
     };
     let controller = match snapshot.metadata_mode.get() {
-        Ok(Mode::ZooKeeper) => {
-            snapshot.controller.get().is_ok_and(|id| *id < 0).then_some(Doubt::NoController)
-        }
+        Ok(Mode::ZooKeeper) => None,
         _ => snapshot.quorum.get().err().map(Doubt::NoQuorum),
     };
     let listener = snapshot.partitions_without_listener.get().ok().filter(|count| **count > 0);

@@ -4,6 +4,7 @@ use yaml_rust2::parser::Parser;
 use yaml_rust2::{Event, ScanError, Yaml, YamlLoader};
 
 mod cluster;
+mod storage;
 
 pub(super) use cluster::Resources;
 
@@ -85,11 +86,6 @@ impl Reader {
                 topic.is_manifest = true;
             }
             Some("Kafka") => {
-                self.paste.version =
-                    self.paste.version.take().or(scalar(&spec["kafka"]["version"]));
-                for (name, value) in settings(&spec["kafka"]["config"]) {
-                    self.paste.add_default(None, name, value);
-                }
                 if let Some(condition) = failed_condition(resource) {
                     self.other_lines.add_fault(self.line, condition);
                 }

@@ -1,24 +1,13 @@
 //! Reads replication throttles from settings (`QuotaConfig`) and from commands (`ReassignPartitionsCommandOptions`).
 
 use highwater_protocol::sorting::SharedSort;
+use highwater_protocol::throttle::settings::limit_of;
+pub use highwater_protocol::throttle::settings::{RATES, REPLICAS};
 
 use super::blocks::arguments;
 use super::inventory::{
-    BrokerFact, ClusterFact, Entry, Inventory, Rate, Throttle, ThrottledReplicas,
+    BrokerFact, ClusterFact, Entry, Inventory, Rate, Throttle, ThrottledReplicas, TopicFact,
 };
-
-/// The settings of a broker.
-pub const RATES: [(&str, Throttle); 3] = [
-    ("leader.replication.throttled.rate", Throttle::Leader),
-    ("follower.replication.throttled.rate", Throttle::Follower),
-    ("replica.alter.log.dirs.io.max.bytes.per.second", Throttle::Directory),
-];
-
-/// The settings of a topic.
-pub const REPLICAS: [(&str, Throttle); 2] = [
-    ("leader.replication.throttled.replicas", Throttle::Leader),
-    ("follower.replication.throttled.replicas", Throttle::Follower),
-];
 
 /// The options, and the words with which the tool confirms them.
 const OPTIONS: [(&str, Throttle); 6] = [
@@ -37,13 +26,19 @@ pub fn in_commands(text: &str) -> impl Iterator<Item = (Throttle, Rate)> {
     })
 }
 
-/// The settings' default of `Long.MAX_VALUE` and the options' default of -1 are no throttle.
-fn rate(value: &str) -> Option<Rate> {
-    match value.trim().parse::<i64>() {
-        Ok(..0 | i64::MAX) => None,
-        Ok(rate) => Some(Rate::BytesPerSecond(rate.cast_unsigned())),
+pub(super) fn rate(value: &str) -> Option<Rate> {
+    match value.trim().parse() {
+        Ok(number) => limit_of(number).map(Rate::BytesPerSecond),
         Err(_) => Some(Rate::Unknown),
     }
+}
+
+pub(super) fn of_rate(name: &str) -> Option<Throttle> {
+    RATES.into_iter().find(|(known, _)| *known == name).map(|(_, throttle)| throttle)
+}
+
+pub(super) fn of_replicas(name: &str) -> Option<Throttle> {
+    REPLICAS.into_iter().find(|(known, _)| *known == name).map(|(_, throttle)| throttle)
 }
 
 /// Reads `*` or `0:1,0:2`. A damaged list may have named any replica.
@@ -60,31 +55,66 @@ fn replicas(value: &str) -> ThrottledReplicas {
 impl Inventory {
     /// Adds a setting of a broker, or without one the cluster's default, if the setting is a throttle.
     pub(super) fn add_rate(&mut self, broker: Option<u32>, line: usize, name: &str, value: &str) {
-        let known = RATES.into_iter().find(|(known, _)| *known == name);
-        let Some(((_, throttle), rate)) = known.zip(rate(value)) else { return };
+        if let Some((throttle, rate)) =
+            of_rate(name).and_then(|throttle| Some((throttle, rate(value)?)))
+        {
+            self.add_throttle(broker, line, throttle, rate);
+        }
+    }
+
+    pub(super) fn add_throttle(
+        &mut self,
+        broker: Option<u32>,
+        line: usize,
+        throttle: Throttle,
+        rate: Rate,
+    ) {
         match broker {
             Some(id) => self.add_broker(id, line, BrokerFact::Throttle(throttle, rate)),
             None => self.add_cluster(line, ClusterFact::DefaultThrottle(throttle, rate)),
         }
     }
 
-    /// Adds a setting of a topic, if the setting lists throttled replicas.
-    pub(super) fn add_throttled(&mut self, topic: &str, line: usize, name: &str, value: &str) {
-        if let Some((_, throttle)) = REPLICAS.into_iter().find(|(known, _)| *known == name) {
-            self.topic(topic).throttled.push(Entry { line, fact: (throttle, replicas(value)) });
+    /// Removes and returns the earlier rates of a broker or of the cluster: of one throttle, or else of all.
+    pub(super) fn forget_rates(
+        &mut self,
+        broker: Option<u32>,
+        line: usize,
+        only: Option<Throttle>,
+    ) -> Vec<(Throttle, Rate)> {
+        let wanted = |throttle: Throttle, rate: Rate| {
+            only.is_none_or(|only| only == throttle).then_some((throttle, rate))
+        };
+        let of_broker = |fact: &BrokerFact| {
+            let BrokerFact::Throttle(throttle, rate) = *fact else { return None };
+            wanted(throttle, rate)
+        };
+        let of_cluster = |fact: &ClusterFact| {
+            let ClusterFact::DefaultThrottle(throttle, rate) = *fact else { return None };
+            wanted(throttle, rate)
+        };
+        if let Some(id) = broker {
+            let forgotten = self.forget_broker(id, line, |fact| of_broker(fact).is_some());
+            forgotten.iter().filter_map(|entry| of_broker(&entry.fact)).collect()
+        } else {
+            let forgotten = self.forget_cluster(line, |fact| of_cluster(fact).is_some());
+            forgotten.iter().filter_map(|entry| of_cluster(&entry.fact)).collect()
         }
     }
 
-    pub(super) fn add_command(&mut self, line: usize, command: &str) {
-        let entity = ["--entity-name", "--topic", "--broker"]
-            .into_iter()
-            .find_map(|option| arguments(command, option).next());
-        for (name, value) in arguments(command, "--add-config").flat_map(super::configs::list) {
-            self.add_rate(entity.and_then(|id| id.parse().ok()), line, &name, &value);
-            self.add_throttled(entity.unwrap_or_default(), line, &name, &value);
+    /// Adds a setting of a topic, if the setting lists throttled replicas.
+    pub(super) fn add_throttled(&mut self, topic: &str, line: usize, name: &str, value: &str) {
+        if let Some(throttle) = of_replicas(name) {
+            self.topic(topic)
+                .facts
+                .push(Entry { line, fact: TopicFact::Throttled(throttle, replicas(value)) });
         }
-        for (throttle, rate) in in_commands(command) {
-            self.add_cluster(line, ClusterFact::PlannedThrottle(throttle, rate));
-        }
+    }
+
+    /// Removes a topic's earlier lists of throttled replicas: of one throttle, or else of both.
+    pub(super) fn forget_throttled(&mut self, topic: &str, line: usize, only: Option<Throttle>) {
+        self.forget_topic(topic, line, |fact| {
+            matches!(fact, TopicFact::Throttled(throttle, _) if only.is_none_or(|only| only == *throttle))
+        });
     }
 }

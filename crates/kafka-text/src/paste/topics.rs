@@ -169,31 +169,23 @@ impl Reader {
     fn add_fields(&mut self, fields: &Fields<'_>) -> Parsed<()> {
         self.paste.sources.insert("kafka-topics.sh");
         let index = self.topic(fields.require(Field::Topic)?, fields.line)?;
-        let topic = &mut self.paste.topics[index];
         if fields.get(Field::Configs).or(fields.get(Field::PartitionCount)).is_some() {
+            self.begin_topic(index, fields.get(Field::TopicId), fields.line);
+            let topic = &mut self.paste.topics[index];
             topic.partition_count = topic.partition_count.max(fields.count(Field::PartitionCount)?);
             topic.replication_factor = fields.count(Field::ReplicationFactor)?;
             if let Some(list) = fields.get(Field::Configs) {
-                let settings = configs::list(list);
-                for (name, value) in &settings {
-                    self.paste.inventory.add_throttled(
-                        &topic.described.name,
-                        fields.line,
-                        name,
-                        value,
-                    );
-                }
-                topic.described.configs.get_or_insert_default().extend(settings);
-                topic.lists_configs = true;
                 let command = &self.command;
                 topic.lists_inherited |=
                     command.contains("kafka-topics") && command.contains("--bootstrap-server");
+                self.header_settings(index, fields.line, configs::list(list));
             }
             self.paste
                 .hints
                 .insert(fields.get(Field::TopicId).map_or(Hint::NoTopicId, |_| Hint::TopicId));
             return Ok(());
         }
+        let topic = &mut self.paste.topics[index];
         // The tools that print this column have no `--zookeeper`, which lists only a topic's own settings.
         topic.lists_inherited |=
             fields.get(Field::Elr).is_some() && topic.described.configs.is_some();
@@ -211,8 +203,7 @@ impl Reader {
         if fields.get(Field::Elr) == Some("N/A") {
             self.paste.hints.insert(Hint::ElrUnsupported);
         }
-        self.add_offline(index, partition.number, fields.line, &offline);
-        self.partition(index, partition, fields.line)?;
+        self.partition(index, partition, &offline, fields.line)?;
         fields.require(Field::Isr).map(drop)
     }
 }

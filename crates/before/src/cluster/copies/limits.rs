@@ -5,6 +5,7 @@ use std::collections::BTreeMap;
 use highwater_kafka_text::DescribedPartition;
 use highwater_kafka_text::paste::inventory::Rate;
 use highwater_protocol::catch_up::{Bytes, Capacity, Limit, Throttle};
+use highwater_protocol::throttle::settings::keeps_listed_replicas;
 
 use super::Task;
 use crate::cluster::model::Model;
@@ -62,8 +63,9 @@ impl Limits {
         };
         let throttle = limits.chosen(Throttle::Leader);
         limits.bandwidth = Some(load.bandwidth(throttle.and_then(known)));
-        // `--throttle` replaces the lists of throttled replicas in the plan's topics (`modifyTopicThrottles`).
-        limits.count_writes(model, &|topic| throttle.is_none() || !plan.contains_key(&topic));
+        limits.count_writes(model, &|topic| {
+            keeps_listed_replicas(plan.contains_key(&topic), throttle.is_some())
+        });
         limits
     }
 

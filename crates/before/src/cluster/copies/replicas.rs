@@ -11,7 +11,7 @@ use crate::cluster::model::Model;
 const RESTART_SECONDS: Bytes = 300;
 
 /// Whether a replica outside the ISR is on a running broker whose log directories are listed and online.
-pub(super) fn is_catching_up(model: &Model, partition: &DescribedPartition, broker: u32) -> bool {
+fn is_catching_up(model: &Model, partition: &DescribedPartition, broker: u32) -> bool {
     if partition.leader.is_none() || partition.isr.contains(&broker) {
         return false;
     }
@@ -19,6 +19,18 @@ pub(super) fn is_catching_up(model: &Model, partition: &DescribedPartition, brok
     model.may_run(broker)
         && !directories.is_empty()
         && directories.iter().all(|directory| directory.failure.is_none())
+}
+
+/// Whether a replica outside the ISR lacks enough data to explain that. Logs in sync can differ by a hundredth too.
+pub(super) fn has_backlog(
+    model: &Model,
+    topic: usize,
+    partition: &DescribedPartition,
+    broker: u32,
+) -> bool {
+    let own = || Bytes::from(model.facts(topic, partition.number).size_on(broker).unwrap_or(0));
+    is_catching_up(model, partition, broker)
+        && model.size(topic, partition).is_none_or(|size| own() < size - size / 100)
 }
 
 impl Copies {

@@ -18,9 +18,8 @@ fn is_too_small(size: u64, largest: u64, is_compacted: bool) -> bool {
 }
 
 pub(in crate::cluster) struct Contradiction {
-    pub(in crate::cluster) broker: u32,
     pub(in crate::cluster) kind: Kind,
-    /// The line that shows the broker as healthy, and the line that disagrees.
+    /// The line of one source, and the line that disagrees.
     pub(in crate::cluster) lines: [usize; 2],
     /// The partitions concerned. The lines are those of the first.
     pub(in crate::cluster) partitions: Vec<(usize, u32)>,
@@ -28,16 +27,27 @@ pub(in crate::cluster) struct Contradiction {
 
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub(in crate::cluster) enum Kind {
-    NotRunning,
-    NotInLogDirs,
-    TwoRacks,
-    OfflineReplica,
-    MissingLog,
-    SmallLog,
-    LaggingLog,
+    NotRunning(u32),
+    NotInLogDirs(u32),
+    TwoRacks(u32),
+    OfflineReplica(u32),
+    MissingLog(u32),
+    SmallLog(u32),
+    LaggingLog(u32),
+    /// A later output shows that the broker has left other ISRs.
+    LeftIsr(u32),
+    TwoQuorums,
+    TwoModes,
+    TwoReleases,
 }
 
-/// The lines that say whether brokers run, and where.
+impl Contradiction {
+    pub(super) fn new(kind: Kind, lines: [usize; 2]) -> Contradiction {
+        Contradiction { kind, lines, partitions: Vec::new() }
+    }
+}
+
+/// The lines that say whether brokers run.
 #[derive(Default)]
 pub(super) struct Sightings<'a> {
     pub(super) running: BTreeMap<u32, usize>,
@@ -46,16 +56,18 @@ pub(super) struct Sightings<'a> {
     /// The brokers in all outputs of `kafka-log-dirs.sh`, and the line of the last output.
     pub(super) answered: BTreeSet<u32>,
     pub(super) answered_on: Option<usize>,
-    /// The broker, the line and the rack, in the order of the brokers.
-    pub(super) racks: Vec<(u32, usize, &'a str)>,
+    pub(super) left_isr: BTreeMap<u32, usize>,
 }
 
 impl Model {
     pub(super) fn find_contradictions(&self, mut sightings: Sightings<'_>) -> Vec<Contradiction> {
         let mut found = BTreeMap::new();
-        let mut add = |broker, kind, lines, partition: Option<(usize, u32)>| {
-            let new = Contradiction { broker, kind, lines, partitions: Vec::new() };
-            found.entry((kind, broker)).or_insert(new).partitions.extend(partition);
+        let mut add = |kind, lines, partition: Option<(usize, u32)>| {
+            found
+                .entry(kind)
+                .or_insert(Contradiction::new(kind, lines))
+                .partitions
+                .extend(partition);
         };
         for (index, topic) in self.topics.iter().enumerate() {
             let led = topic.partitions.iter().filter(|partition| partition.leader.is_some());
@@ -68,10 +80,12 @@ impl Model {
                 let Some(described) = facts.described_on else { continue };
                 for &broker in &partition.isr {
                     sightings.running.entry(broker).or_insert(described);
+                    let left = sightings.left_isr.get(&broker).filter(|line| described < **line);
+                    let against = self.against_isr(broker, topic, partition, facts, &listings);
                     if let Some((kind, line)) =
-                        self.against_isr(broker, topic, partition, facts, &listings)
+                        against.or(left.map(|line| (Kind::LeftIsr(broker), *line)))
                     {
-                        add(broker, kind, [described, line], Some((index, partition.number)));
+                        add(kind, [described, line], Some((index, partition.number)));
                     }
                 }
             }
@@ -79,19 +93,19 @@ impl Model {
         for (&broker, &running) in &sightings.running {
             let unlisted = sightings.complete_lists.iter().find(|(_, ids)| !ids.contains(&broker));
             if let Some(&down) = sightings.fenced.get(&broker).or(unlisted.map(|(line, _)| line)) {
-                add(broker, Kind::NotRunning, [running, down], None);
+                add(Kind::NotRunning(broker), [running, down], None);
             } else if let Some(line) =
                 sightings.answered_on.filter(|_| !sightings.answered.contains(&broker))
             {
-                add(broker, Kind::NotInLogDirs, [running, line], None);
+                add(Kind::NotInLogDirs(broker), [running, line], None);
             }
         }
-        for (&(broker, line, rack), &(next, next_line, next_rack)) in
-            sightings.racks.iter().zip(sightings.racks.iter().skip(1))
+        let mut quorums = self.inventory.quorums().filter(|(_, quorum)| !quorum.voters.is_empty());
+        if let Some((first_line, first)) = quorums.next()
+            && let Some((line, _)) =
+                quorums.find(|(_, other)| other.voter_ids() != first.voter_ids())
         {
-            if broker == next && rack != next_rack {
-                add(broker, Kind::TwoRacks, [line, next_line], None);
-            }
+            add(Kind::TwoQuorums, [first_line, line], None);
         }
         found.into_values().collect()
     }
@@ -108,24 +122,24 @@ impl Model {
         listings: &BTreeSet<usize>,
     ) -> Option<(Kind, usize)> {
         if let Some((line, _)) = facts.offline.iter().find(|(_, id)| *id == broker) {
-            return Some((Kind::OfflineReplica, *line));
+            return Some((Kind::OfflineReplica(broker), *line));
         }
         let (disks, logs) = (self.disks.get(&broker)?, || facts.logs_on(broker, false));
         // `--topic-list` leaves out whole topics, and a snapshot leaves out none.
         let has_topic = |line: &usize| {
             listings.contains(line)
-                || self.paste.inventory.times.contains_key(line)
+                || self.inventory.time_of(*line).is_some()
                 || !listings.is_empty() && logs().next().is_none()
         };
         if let Some(line) =
             disks.lines().filter(has_topic).find(|line| logs().all(|(listed, _)| listed != *line))
         {
-            return Some((Kind::MissingLog, line));
+            return Some((Kind::MissingLog(broker), line));
         }
         let largest = partition.isr.iter().filter_map(|id| facts.size_on(*id)).max()?;
         logs().find_map(|(line, log)| match is_too_small(log.size, largest, topic.is_compacted) {
-            true => Some((Kind::SmallLog, line)),
-            false => log.is_behind.then_some((Kind::LaggingLog, line)),
+            true => Some((Kind::SmallLog(broker), line)),
+            false => log.is_behind.then_some((Kind::LaggingLog(broker), line)),
         })
     }
 }

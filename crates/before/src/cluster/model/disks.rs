@@ -119,9 +119,7 @@ impl Disks {
 
 impl Model {
     pub(super) fn count_logs(&mut self) {
-        for entries in
-            self.paste.inventory.topics.values().flat_map(|topic| topic.partitions.values())
-        {
+        for entries in self.inventory.topics.values().flat_map(|topic| topic.partitions.values()) {
             let facts = PartitionFacts::new(entries);
             for &(line, Log { broker, is_future, .. }) in &facts.logs {
                 let is_first_source =

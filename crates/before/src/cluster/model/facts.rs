@@ -2,15 +2,19 @@
 //!
 //! The matches have no wildcard, so a new kind of fact does not compile until it has a use or a reason.
 
+use highwater_kafka_text::paste::Doubt;
 use highwater_kafka_text::paste::inventory::{BrokerFact, ClusterFact, Entry, Log, PartitionFact};
+use highwater_protocol::KafkaVersion;
+use highwater_protocol::throttle::settings::applies_default_rate;
 
-use super::Model;
 use super::contradictions::Sightings;
+use super::{Model, Node};
 
 /// What all sources say about one partition. Each value follows its line.
 #[derive(Default)]
 pub(in crate::cluster) struct PartitionFacts {
     pub(super) described_on: Option<usize>,
+    pub(super) has_offset: bool,
     pub(super) offline: Vec<(usize, u32)>,
     pub(super) logs: Vec<(usize, Log)>,
     pub(in crate::cluster) write_rate: Option<u64>,
@@ -22,6 +26,7 @@ impl PartitionFacts {
         for &Entry { line, ref fact } in entries {
             match *fact {
                 PartitionFact::Replicas { .. } => facts.described_on = Some(line),
+                PartitionFact::Offset => facts.has_offset = true,
                 PartitionFact::Offline(broker) => facts.offline.push((line, broker)),
                 PartitionFact::Log(log) => facts.logs.push((line, log)),
                 PartitionFact::WriteRate(rate) => facts.write_rate = Some(rate),
@@ -54,14 +59,15 @@ impl PartitionFacts {
 
 impl Model {
     pub(in crate::cluster) fn facts(&self, topic: usize, partition: u32) -> PartitionFacts {
-        let record = self.paste.inventory.topics.get(&self.topics[topic].name);
+        let record = self.inventory.topics.get(&self.topics[topic].name);
         PartitionFacts::new(
             record.and_then(|record| record.partitions.get(&partition)).map_or(&[], Vec::as_slice),
         )
     }
 
-    pub(super) fn read_inventory(&mut self) {
-        let (inventory, mut sightings) = (&self.paste.inventory, Sightings::default());
+    pub(super) fn read_inventory(&mut self, versions: &[KafkaVersion]) {
+        let (inventory, mut sightings) = (&self.inventory, Sightings::default());
+        let (running, mut partial_list, mut pools) = (self.ids(Node::is_running), None, Vec::new());
         for &Entry { line, ref fact } in &inventory.cluster {
             match *fact {
                 ClusterFact::RunningBrokers(ref ids) => sightings.complete_lists.push((line, ids)),
@@ -69,10 +75,38 @@ impl Model {
                     sightings.answered.extend(ids);
                     sightings.answered_on = Some(line);
                 }
-                // `mark_silent_brokers` counts the other brokers as down, before the topics inherit their settings.
-                ClusterFact::FetchingNodes(_) => {}
+                // A list of unknown origin that names only some of the running brokers may be ZooKeeper's.
+                ClusterFact::UnexplainedList(ref ids) => {
+                    let lacking =
+                        Vec::from_iter(running.iter().copied().filter(|id| !ids.contains(id)));
+                    if (1..running.len()).contains(&lacking.len()) {
+                        partial_list.get_or_insert(Doubt::MayListBrokers(line, lacking));
+                    }
+                }
+                ClusterFact::Doubt(ref doubt) => _ = self.doubts.insert(doubt.clone()),
+                // `Inventory::quorum` has combined these.
+                ClusterFact::Quorum(_)
+                | ClusterFact::QuorumFailed
+                | ClusterFact::Voters(_)
+                | ClusterFact::CombinedNodes
+                | ClusterFact::Controller(_) => {}
+                // `Inventory::release` has combined these.
+                ClusterFact::Mode(_)
+                | ClusterFact::Version(_)
+                | ClusterFact::ConfiguredVersion(_)
+                | ClusterFact::Releases(_)
+                | ClusterFact::Feature(_) => {}
+                // The topics have inherited it.
+                ClusterFact::Setting(..) => {}
+                // `find_outdated` has compared these with the description.
+                ClusterFact::Changed(..) | ClusterFact::Stopped(_) => {}
+                ClusterFact::Volumes { are_of_brokers, ref volumes } => {
+                    pools.push((are_of_brokers, volumes.clone()))
+                }
                 ClusterFact::DefaultThrottle(throttle, rate) => {
-                    self.throttles.add_rate(None, throttle, (rate, line))
+                    if versions.iter().copied().any(applies_default_rate) {
+                        self.throttles.add_rate(None, throttle, (rate, line));
+                    }
                 }
                 ClusterFact::PlannedThrottle(throttle, rate) => {
                     self.throttles.in_commands.push((throttle, rate))
@@ -87,7 +121,12 @@ impl Model {
                     BrokerFact::Fenced => _ = sightings.fenced.entry(id).or_insert(line),
                     // The tool's own network can be the cause, so this contradicts no source. `set_states` counts the broker as down.
                     BrokerFact::Unreachable => {}
-                    BrokerFact::Rack(ref name) => sightings.racks.push((id, line, name)),
+                    BrokerFact::LeftIsr => _ = sightings.left_isr.insert(id, line),
+                    // `set_racks` and `Inventory::settings` have combined these.
+                    BrokerFact::Rack(_) | BrokerFact::Setting(_) => {}
+                    BrokerFact::Volumes(ref volumes) => {
+                        _ = self.volumes.insert(id, volumes.clone())
+                    }
                     BrokerFact::Directories(ref listed) => {
                         self.disks.entry(id).or_default().add_listing(line, listed)
                     }
@@ -105,9 +144,10 @@ impl Model {
         for (id, line, rates) in growth {
             self.disks.entry(id).or_default().add_growth(line, rates);
         }
-        self.lists_all_brokers =
-            self.paste.lists_running_brokers || sightings.answered_on.is_some();
-        self.contradictions = self.find_contradictions(sightings);
+        self.doubts.extend(partial_list);
+        self.lists_all_brokers |= sightings.answered_on.is_some();
+        self.contradictions.extend(self.find_contradictions(sightings));
+        self.assign_volumes(&pools);
         self.count_logs();
         self.mark_cordons();
     }

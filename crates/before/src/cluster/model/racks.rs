@@ -1,13 +1,26 @@
-//! The brokers' racks, including those that the user types.
+//! The brokers' racks, from the tools, the cluster's definition and the user.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 use std::rc::Rc;
 
+use highwater_kafka_text::paste::inventory::{BrokerFact, Origin};
 use highwater_protocol::BrokerSet;
 
 use super::Model;
-use crate::cluster::Error;
-use crate::objection::MAX_CLUSTER_SIZE;
+use super::contradictions::{Contradiction, Kind};
+
+/// For each broker, a rack and its line.
+type Racks<'a> = BTreeMap<u32, (&'a str, usize)>;
+
+/// Whether two brokers share a rack in one list exactly if they do in the other.
+fn groups_alike(racks: &Racks<'_>, renamed: &Racks<'_>) -> bool {
+    let (mut forward, mut backward) = (BTreeMap::new(), BTreeMap::new());
+    racks.iter().all(|(id, (name, _))| {
+        let new = renamed.get(id).map_or(*name, |(new, _)| *new);
+        *forward.entry(*name).or_insert(new) == new
+            && *backward.entry(new).or_insert(*name) == *name
+    })
+}
 
 impl Model {
     /// The brokers of each rack.
@@ -34,30 +47,51 @@ impl Model {
         racks
     }
 
-    /// Applies `1=a,2=b` or `1,2=a 3,4=b`. A broker without partitions is added, but not known to run.
-    pub(in crate::cluster) fn set_racks(&mut self, typed: &str) -> Result<(), Error> {
-        let typed = highwater_input::clean(typed)
-            .split(['=', ':'])
-            .map(str::trim)
-            .collect::<Vec<_>>()
-            .join("=");
-        let (mut pending, mut seen) = (Vec::new(), BTreeSet::new());
-        for part in typed.split([',', ';', ' ', '\t', '\n']).filter(|part| !part.is_empty()) {
-            let invalid = || Error::Racks(part.to_owned());
-            let (id, rack) = part.split_once('=').unwrap_or((part, ""));
-            let id: u32 = id.parse().map_err(|_| invalid())?;
-            if !seen.insert(id)
-                || seen.len() > MAX_CLUSTER_SIZE
-                || part.ends_with('=')
-                || rack.contains('=')
-            {
-                return Err(invalid());
-            }
-            pending.push(id);
-            if !rack.is_empty() {
-                pending.drain(..).for_each(|id| self.node(id).rack = Some(rack.into()));
+    pub(in crate::cluster) fn rack(&self, id: u32) -> Option<&Rc<str>> {
+        self.brokers.get(&id).map_or(self.configured_racks.get(&id), |node| node.rack.as_ref())
+    }
+
+    /// What a tool reports counts before a definition. Typed names count too if they only rename the racks.
+    pub(super) fn set_racks(&mut self) {
+        let [mut reported, mut configured, mut typed] = [const { Racks::new() }; 3];
+        let inventory = std::mem::take(&mut self.inventory);
+        for (&id, entries) in &inventory.brokers {
+            for entry in entries {
+                let BrokerFact::Rack(name) = &entry.fact else { continue };
+                let racks = match inventory.origins.get(&entry.line) {
+                    Some(Origin::Option(_)) => &mut typed,
+                    Some(Origin::Definition { .. }) => &mut configured,
+                    Some(Origin::Snapshot(_)) | None => &mut reported,
+                };
+                let (known, line) = *racks.entry(id).or_insert((name, entry.line));
+                if known != name {
+                    self.contradictions
+                        .push(Contradiction::new(Kind::TwoRacks(id), [line, entry.line]));
+                }
             }
         }
-        pending.first().map_or(Ok(()), |id| Err(Error::Racks(id.to_string())))
+        let mut racks = reported;
+        for other in [configured, typed] {
+            let is_typed = other.values().any(|(_, line)| inventory.is_typed(*line));
+            let is_renaming = is_typed && groups_alike(&racks, &other);
+            for (id, (name, line)) in other {
+                let known = racks.entry(id).or_insert((name, line));
+                if is_renaming {
+                    *known = (name, line);
+                } else if known.0 != name {
+                    self.contradictions
+                        .push(Contradiction::new(Kind::TwoRacks(id), [known.1, line]));
+                }
+            }
+        }
+        for (id, (name, line)) in racks {
+            // A typed broker without partitions is added, but not known to run.
+            if self.brokers.contains_key(&id) || inventory.is_typed(line) {
+                self.node(id).rack = Some(name.into());
+            } else {
+                self.configured_racks.insert(id, name.into());
+            }
+        }
+        self.inventory = inventory;
     }
 }

@@ -7,7 +7,7 @@ use super::{Coverage, Model};
 impl Model {
     /// Whether topics may have been cut off.
     pub(in crate::cluster) fn has_gap(&self) -> bool {
-        self.is_cut_short() || self.paste.doubts.iter().any(Doubt::is_gap)
+        self.is_cut_short() || self.doubts.iter().any(Doubt::is_gap)
     }
 
     pub(in crate::cluster) fn is_cut_short(&self) -> bool {
@@ -16,8 +16,8 @@ impl Model {
 
     /// Whether the ISRs may be out of date. Without a quorum none of them changes.
     pub(in crate::cluster) fn may_be_stale(&self) -> bool {
-        self.paste.quorum_error.is_some()
-            || !self.paste.doubts.iter().all(Doubt::is_gap)
+        self.quorum.error.is_some()
+            || !self.doubts.iter().all(Doubt::is_gap)
             || !self.contradictions.is_empty()
     }
 
@@ -34,7 +34,7 @@ impl Model {
     /// The brokers that a tool could not reach, although the metadata has them running.
     pub(in crate::cluster) fn unreachable(&self) -> Vec<u32> {
         let is_seen = |id: &u32| self.brokers.get(id).is_some_and(|node| node.is_seen);
-        self.paste.unreachable.iter().copied().filter(is_seen).collect()
+        self.unreachable.iter().copied().filter(is_seen).collect()
     }
 
     pub(in crate::cluster) fn is_whole(&self) -> bool {

@@ -3,8 +3,9 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use highwater_kafka_text::DescribedPartition;
-use highwater_kafka_text::paste::inventory::{Rate, Throttle, ThrottledReplicas};
+use highwater_kafka_text::paste::inventory::{Rate, Throttle, ThrottledReplicas, TopicFact};
 use highwater_protocol::catch_up::Bytes;
+use highwater_protocol::throttle::settings::rate_of_replica;
 
 use super::Model;
 
@@ -26,10 +27,6 @@ impl Throttles {
         let known = self.rates.entry((broker, throttle)).or_insert(rate);
         *known = rate.min(*known);
     }
-
-    pub(in crate::cluster) fn rate(&self, broker: u32, throttle: Throttle) -> Option<SetRate> {
-        self.rates.get(&(Some(broker), throttle)).or(self.rates.get(&(None, throttle))).copied()
-    }
 }
 
 impl Model {
@@ -37,11 +34,12 @@ impl Model {
         &self,
         topic: usize,
     ) -> impl Iterator<Item = (usize, Throttle, &ThrottledReplicas)> {
-        let record = self.paste.inventory.topics.get(&self.topics[topic].name);
-        record
-            .into_iter()
-            .flat_map(|record| &record.throttled)
-            .map(|entry| (entry.line, entry.fact.0, &entry.fact.1))
+        let record = self.inventory.topics.get(&self.topics[topic].name);
+        record.into_iter().flat_map(|record| &record.facts).filter_map(|entry| match &entry.fact {
+            TopicFact::Throttled(throttle, replicas) => Some((entry.line, *throttle, replicas)),
+            // `Topic::lists_configs` says the same, also for a manifest.
+            TopicFact::SettingsListed => None,
+        })
     }
 
     fn knows_throttled_replicas(&self, topic: usize) -> bool {
@@ -68,17 +66,22 @@ impl Model {
         broker: u32,
         throttle: Throttle,
     ) -> Option<SetRate> {
-        let rate = self.throttles.rate(broker, throttle);
-        if !throttle.needs_listed_replica() || !self.knows_throttled_replicas(topic) {
-            return rate;
-        }
         let mut lists = self.throttled_lists(topic).filter(|(_, kind, _)| *kind == throttle);
-        let (line, ..) = lists.find(|(.., list)| match list {
+        let listed = lists.find(|(.., list)| match list {
             ThrottledReplicas::All => true,
             ThrottledReplicas::Listed(replicas) => {
                 replicas.binary_search(&(partition, broker)).is_ok()
             }
-        })?;
+        });
+        let [own, default] =
+            [Some(broker), None].map(|owner| self.throttles.rates.get(&(owner, throttle)).copied());
+        let rate = rate_of_replica(
+            throttle,
+            listed.is_some() || !self.knows_throttled_replicas(topic),
+            own,
+            default,
+        );
+        let Some((line, ..)) = listed else { return rate };
         let is_known = self.throttles.known_brokers.contains(&broker);
         let (rate, line) = rate.or((!is_known).then_some((Rate::Unknown, line)))?;
         let commands = self

@@ -15,22 +15,19 @@ impl Model {
     pub(super) fn find_undescribed(&mut self) {
         let topics: BTreeMap<_, _> =
             self.topics.iter().map(|topic| (&topic.name, topic)).insert_all();
-        let logs = self.paste.inventory.topics.iter().flat_map(|(name, record)| {
-            record.partitions.iter().flat_map(move |(number, entries)| {
-                let facts = PartitionFacts::new(entries);
-                let undescribed =
-                    facts.logs.into_iter().filter(move |_| facts.described_on.is_none());
-                undescribed.map(move |(_, log)| (Some(log.broker), name, *number))
-            })
-        });
-        let offsets =
-            self.paste.partitions_in_files.iter().map(|(name, number)| (None, name, *number));
-        for (broker, name, number) in logs.chain(offsets) {
-            let is_described = topics
-                .get(name)
-                .is_some_and(|topic| topic.has_state() && topic.partition(number).is_some());
-            if !is_described && name != METADATA_TOPIC {
-                self.undescribed.entry((name.clone(), number)).or_default().extend(broker);
+        for (name, record) in
+            self.inventory.topics.iter().filter(|(name, _)| *name != METADATA_TOPIC)
+        {
+            for (number, entries) in &record.partitions {
+                if record.descriptions(*number).next().is_none() {
+                    let facts = PartitionFacts::new(entries);
+                    if facts.has_offset || !facts.logs.is_empty() {
+                        self.undescribed.insert(
+                            (name.clone(), *number),
+                            facts.logs.iter().map(|(_, log)| log.broker).collect(),
+                        );
+                    }
+                }
             }
         }
         let mut names = Vec::from_iter(self.undescribed.keys().map(|(name, _)| name.clone()));
@@ -41,7 +38,7 @@ impl Model {
                 .get(name)
                 .is_none_or(|topic| matches!(topic.coverage, Coverage::Whole | Coverage::Manifest))
         });
-        self.paste.doubts.extend((!names.is_empty()).then_some(Doubt::Undescribed(names)));
+        self.doubts.extend((!names.is_empty()).then_some(Doubt::Undescribed(names)));
     }
 
     /// The names of the undescribed partitions whose only known log is on this broker.

@@ -82,6 +82,7 @@ impl Analysis {
 
     /// What the throttles that are set do to a restarted broker.
     pub(super) fn throttle_evidence(&self, status: CheckStatus, lang: Lang) -> Vec<String> {
+        let status = if status == CheckStatus::Warning { CheckStatus::Passed } else { status };
         let worst = Vec::from_iter(
             self.throttled_restarts().filter(|(_, copies)| copies.copy_time() == status),
         );
@@ -94,7 +95,9 @@ impl Analysis {
         };
         let ids = first_few(lang, &ranges(&Vec::from_iter(worst.iter().map(|(id, _)| **id))), 8);
         let result = match status {
-            CheckStatus::Passed => text::rejoins_slowly(lang, ids, rate(copies.write_rate())),
+            CheckStatus::Passed | CheckStatus::Warning => {
+                text::rejoins_slowly(lang, ids, rate(copies.write_rate()))
+            }
             CheckStatus::NotChecked => text::may_not_rejoin(lang, ids),
             CheckStatus::Failed => text::does_not_rejoin(lang, ids),
         };

@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 use highwater_phrase::{Lang, before as text, checks};
 
 use super::{copies, lists, recommendations};
-use crate::cluster::checks::Asked;
+use crate::cluster::checks::{Asked, DAY};
 use crate::cluster::copies::Task;
 use crate::cluster::groups::Group;
 use crate::cluster::versions::is_elr_preview;
@@ -13,15 +13,12 @@ use crate::cluster::{
     Analysis, Broker, BrokerState, Check, CheckName, CheckStatus, Question, Risk, Unknown,
 };
 
-/// The headline names a disk that fills within so many seconds, even if its check passes.
-const DAY: u128 = 86_400;
-
 impl Analysis {
-    pub(super) fn headline(&self, checks: &[Check], brokers: &[Broker], lang: Lang) -> String {
+    pub(super) fn headline(&self, checks: &[Check], brokers: &[Broker], lang: Lang) -> Vec<String> {
         let with = |status| checks.iter().filter(move |check| check.status == status);
         let passes = with(CheckStatus::Failed).next().is_none();
         let mut sentences = Vec::from_iter(self.verdict(passes, lang));
-        if is_elr_preview(&self.model.paste, &self.simulator.versions) {
+        if is_elr_preview(&self.model.release, &self.simulator.versions) {
             sentences.push(text::elr_preview(lang));
             sentences.extend(
                 self.model
@@ -43,9 +40,7 @@ impl Analysis {
             .filter(|group| group.claim.question != Question::Change && group.risk() > Risk::Safe);
         let worst =
             current.min_by_key(|group| (group.claim.question == Question::Racks, group.priority()));
-        let mut unknowns = self.unknowns_of(
-            self.failing_groups(CheckName::Replicas).chain(self.failing_groups(CheckName::Quorum)),
-        );
+        let mut unknowns = self.unknowns_of(self.all_failing_groups());
         match self.asked {
             Asked::State => {
                 let summary = self.state_summary(worst, passes, brokers, lang);
@@ -62,7 +57,15 @@ impl Analysis {
                 };
             }
             _ if !passes => {}
-            Asked::Restart(_) | Asked::Replace(_) => {}
+            Asked::Restart(_) => {}
+            Asked::Replace(_) => {
+                let untouched = self
+                    .tolerated_groups(CheckName::Replicas)
+                    .find(|group| group.risk() > Risk::Safe);
+                sentences.extend(
+                    untouched.map(|group| text::already(lang, self.finding_text(group, lang))),
+                );
+            }
             Asked::Change => {
                 sentences.extend(self.plan_warnings(lang));
                 sentences
@@ -86,13 +89,18 @@ impl Analysis {
             sentences.extend(self.other_topics(lang).filter(|_| self.stopped_broker().is_some()));
         }
         sentences.extend(self.relevant_unknowns(unknowns, lang));
-        sentences.join(" ")
+        sentences
+    }
+
+    fn all_failing_groups(&self) -> impl Iterator<Item = &Group> {
+        [CheckName::Replicas, CheckName::Racks, CheckName::Quorum]
+            .into_iter()
+            .flat_map(|check| self.failing_groups(check))
     }
 
     fn verdict(&self, passes: bool, lang: Lang) -> Option<String> {
         let copies = &self.copied.copies;
-        let mut findings =
-            self.failing_groups(CheckName::Replicas).chain(self.failing_groups(CheckName::Quorum));
+        let mut findings = self.all_failing_groups();
         let is_asked =
             |group: &Group| self.stopped_broker().is_none_or(|id| group.brokers.contains(&id));
         let is_harmful = findings.any(|group| group.risk() >= Risk::StopsWrites && is_asked(group))
@@ -127,9 +135,9 @@ impl Analysis {
         })
     }
 
-    /// What an operator has to know although no check fails: the time of a copy, a throttle, and a disk that fills.
+    /// What an operator has to know although no check fails: ephemeral storage, the time of a copy, a throttle, and a disk that fills.
     fn remarks(&self, checks: &[Check], lang: Lang) -> Vec<String> {
-        let (copied, mut sentences) = (&self.copied.copies, Vec::new());
+        let (copied, mut sentences) = (&self.copied.copies, self.ephemeral_storage(lang));
         if checks.iter().any(|check| check.name == CheckName::CopyTime) {
             sentences.extend((copied.task == Task::Running).then(|| checks::catching_up(lang)));
             sentences.extend(copies::duration(copied, lang));
@@ -182,7 +190,7 @@ impl Analysis {
     }
 
     fn relevant_unknowns(&self, mut unknowns: BTreeSet<Unknown>, lang: Lang) -> Vec<String> {
-        let (quorum_error, mut sentences) = (self.model.paste.quorum_error, Vec::new());
+        let (quorum_error, mut sentences) = (self.model.quorum.error, Vec::new());
         if unknowns.remove(&Unknown::Quorum) && quorum_error.is_none() && !self.quorum.is_known {
             sentences.push(text::quorum_assumed(lang));
         }

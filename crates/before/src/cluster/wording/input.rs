@@ -46,7 +46,7 @@ impl Analysis {
             self.model.brokers.len(),
             sources,
         )];
-        lines.extend(paste.taken_at.as_ref().map(|time| text::taken_at(lang, time)));
+        lines.extend(self.model.inventory.snapshot_time().map(|time| text::taken_at(lang, time)));
         lines.extend(self.finalized_levels(lang));
         lines.extend(about(lang, &paste.unreached, text::unreached));
         let Ages { outdated, zones } = &paste.log_ages;
@@ -59,10 +59,10 @@ impl Analysis {
                 .then(|| text::zone_of_start(lang, Vec::from_iter(known).join(", "))),
         );
         lines.extend(paste.empty_inputs.iter().map(|name| text::empty_input(lang, name)));
-        let may_matter = zones.contains(&Zone::Unknown) && !paste.doubts.is_empty();
+        let may_matter = zones.contains(&Zone::Unknown) && !self.model.doubts.is_empty();
         lines.extend(may_matter.then(|| text::unknown_zone(lang)));
         let is_fault = |line| {
-            paste
+            self.model
                 .doubts
                 .iter()
                 .any(|doubt| matches!(doubt, Doubt::LoggedFault(quote) if quote.line == line))
@@ -100,8 +100,8 @@ impl Analysis {
 
     /// Names `metadata.version` and the features above level 0.
     fn finalized_levels(&self, lang: Lang) -> Option<String> {
-        let elr = self.model.paste.elr;
-        let Features { metadata, kraft, group, transaction } = self.model.paste.features;
+        let elr = self.model.release.elr;
+        let Features { metadata, kraft, group, transaction } = self.model.release.features;
         let mut levels = vec![format!("{} {}", Features::METADATA, metadata?)];
         for (name, level) in [
             (ELR_FEATURE, elr.map(i16::from)),
@@ -131,8 +131,8 @@ impl Analysis {
                 Coverage::SettingsOnly => text::missing_replicas(lang, name, replicas),
             })
         });
-        let is_hidden = self.model.paste.doubts.iter().any(Doubt::is_hidden_by_acls);
-        let undescribed = self.model.paste.doubts.iter().flat_map(|doubt| match doubt {
+        let is_hidden = self.model.doubts.iter().any(Doubt::is_hidden_by_acls);
+        let undescribed = self.model.doubts.iter().flat_map(|doubt| match doubt {
             Doubt::Undescribed(names) => &names[..],
             _ => &[],
         });
@@ -144,7 +144,7 @@ impl Analysis {
     /// Nearly every cluster has the offsets topic, so an input without it is probably a selection. A snapshot is none.
     pub(super) fn other_topics(&self, lang: Lang) -> Option<String> {
         let has_offsets = self.model.topics.iter().any(|topic| topic.name == "__consumer_offsets");
-        (!has_offsets && self.model.paste.taken_at.is_none())
+        (!has_offsets && !self.model.release.is_from_snapshot)
             .then(|| text::assume_no_other_topics(lang))
     }
 

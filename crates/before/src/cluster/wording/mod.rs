@@ -8,6 +8,7 @@ mod findings;
 mod headline;
 mod input;
 mod lists;
+mod next;
 mod recommendations;
 mod releases;
 mod sections;
@@ -31,9 +32,14 @@ impl Analysis {
         let checks = Vec::from_iter(
             self.checks().into_iter().map(|(name, status)| self.check(name, status, lang)),
         );
+        let sentences = self.headline(&checks, &brokers, lang);
+        let sections = self.sections(&checks, &brokers, &racks, &rolling_restart, lang);
+        let recommendations = self.recommendations(lang);
         Report {
             input: self.input_summary(lang),
-            headline: self.headline(&checks, &brokers, lang),
+            headline: sentences.join(" "),
+            sentences,
+            next: self.next_action(&checks, &sections, &recommendations, lang),
             passes: checks.iter().all(|check| check.status != CheckStatus::Failed),
             generations: self.simulator.generations().iter().map(ToString::to_string).collect(),
             unknowns: self
@@ -41,9 +47,9 @@ impl Analysis {
                 .into_iter()
                 .map(|unknown| self.open_question(unknown, lang))
                 .collect(),
-            sections: self.sections(&checks, &brokers, &racks, &rolling_restart, lang),
+            sections,
             findings: self.groups.iter().map(|group| self.finding(group, lang)).collect(),
-            recommendations: self.recommendations(lang),
+            recommendations,
             assumptions: self.assumptions(lang),
             copy: self.copied.estimate(),
             checks,
@@ -68,7 +74,7 @@ impl Analysis {
             Unknown::MinIsr => ("min.insync.replicas".to_owned(), configs),
             Unknown::Unclean if self.model.has_separate_controllers => (
                 text::unknown_controller_unclean(lang),
-                tools.describe_controller(self.model.paste.controller),
+                tools.describe_controller(self.model.quorum.controller),
             ),
             Unknown::Unclean => ("unclean.leader.election.enable".to_owned(), configs),
             Unknown::Unflushed => {

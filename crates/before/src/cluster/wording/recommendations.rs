@@ -75,7 +75,7 @@ impl Analysis {
         !self.advice.is_empty()
             || self.model.minimum_at_risk.is_some()
             || self.quorum.only_voter.is_some()
-            || !self.model.paste.replaced_voters.is_empty()
+            || !self.model.quorum.replaced_voters.is_empty()
     }
 
     /// `plans` counts the plan files.

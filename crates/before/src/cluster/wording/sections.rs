@@ -89,22 +89,28 @@ impl Analysis {
         self.groups(question).next().is_none().then_some(sentence)
     }
 
+    pub(super) fn unhealthy_brokers(&self, lang: Lang) -> Option<String> {
+        let with = |state| self.model.ids(|node| node.state == state);
+        one_line([
+            about(lang, &with(BrokerState::Down), text::down),
+            about(lang, &with(BrokerState::TakenDown), text::taken_down),
+            about(lang, &with(BrokerState::Lagging), text::lagging),
+        ])
+    }
+
     fn now_section(&self, lang: Lang) -> Section {
         // A reassignment is listed here, and is no fault.
         let is_reassigning =
             self.groups(Question::Now).any(|it| it.claim.effect == Effect::Reassigning);
         let title = if is_reassigning { text::title_state(lang) } else { text::title_now(lang) };
         let mut section = Section::new(Question::Now, title);
-        let with = |state| self.model.ids(|node| node.state == state);
         let states = [
-            about(lang, &with(BrokerState::Down), text::down),
-            about(lang, &with(BrokerState::TakenDown), text::taken_down),
-            about(lang, &with(BrokerState::Lagging), text::lagging),
+            self.unhealthy_brokers(lang),
             about(lang, &self.model.unreachable(), text::unreachable),
             self.lagging_voters(lang),
             self.model
-                .paste
-                .quorum_error
+                .quorum
+                .error
                 .map(|line| self.at_line(line, |line| text::quorum_failed(lang, line))),
             self.if_none(Question::Now, text::all_in_sync(lang), lang),
         ];
@@ -119,7 +125,7 @@ impl Analysis {
         let (running, down): (Vec<u32>, Vec<u32>) =
             needed.into_iter().partition(|id| self.model.brokers[id].is_running());
         // A stopped broker may be the node with the last copy of the metadata.
-        if !self.model.paste.doubts.iter().any(|doubt| matches!(doubt, Doubt::QuorumConflict(_))) {
+        if !self.model.doubts.iter().any(|doubt| matches!(doubt, Doubt::QuorumConflict(_))) {
             section.actions.extend(about(lang, &down, text::start_first));
         }
         section.actions.extend(about(lang, &running, text::check_log_dirs));
@@ -136,29 +142,25 @@ impl Analysis {
 
     /// The voters that don't fetch or are behind.
     pub(super) fn lagging_voters(&self, lang: Lang) -> Option<String> {
-        let paste = &self.model.paste;
+        let state = &self.model.quorum;
         let list = |ids: &BTreeSet<u32>| Vec::from_iter(ids.iter().copied());
-        let mut unreachable = list(&paste.unreachable);
+        let mut unreachable = list(&self.model.unreachable);
         unreachable.retain(|id| self.quorum.is_known && self.quorum.voters.contains(id));
-        let mut stale = list(&paste.stale_voters);
-        stale.retain(|id| !paste.replaced_voters.contains_key(id));
+        let mut stale = list(&state.stale_voters);
+        stale.retain(|id| !state.replaced_voters.contains_key(id));
         one_line([
             self.replaced_voters(lang),
             about(lang, &stale, text::stale_voters),
-            about(lang, &list(&paste.lagging_voters), text::lagging_voters),
+            about(lang, &list(&state.lagging_voters), text::lagging_voters),
             about(lang, &unreachable, text::unreachable_voters),
-            paste.has_unnamed_lagging_voter.then(|| text::some_voter_lags(lang)),
+            state.has_unnamed_lagging_voter.then(|| text::some_voter_lags(lang)),
         ])
     }
 
     fn racks_section(&self, racks: &[Rack], lang: Lang) -> Section {
         let mut section = Section::new(Question::Racks, text::title_racks(lang));
         if racks.is_empty() {
-            let shows_racks =
-                ["highwater snapshot", "kafka-broker-api-versions.sh", "kafka-cluster.sh"]
-                    .iter()
-                    .any(|source| self.model.paste.sources.contains(source));
-            section.notes.push(if shows_racks {
+            section.notes.push(if self.lists_racks() {
                 checks::no_racks(lang)
             } else {
                 text::no_racks(lang, format!("kafka-broker-api-versions.sh {SERVER}"))
@@ -247,7 +249,7 @@ impl Analysis {
                     self.model.brokers.get(id).is_some_and(|it| it.state == BrokerState::Up);
                 is_up && !self.quorum.down.contains(id)
             });
-        let replaced = Vec::from_iter(self.model.paste.replaced_voters.keys().copied());
+        let replaced = Vec::from_iter(self.model.quorum.replaced_voters.keys().copied());
         missing.retain(|id| {
             !replaced.contains(id)
                 || self.model.brokers.get(id).is_some_and(|node| node.state != BrokerState::Up)
@@ -273,7 +275,7 @@ impl Analysis {
         }
         let racks: BTreeSet<&str> =
             rolling.order.iter().map(|id| Some(&**self.model.rack(*id)?)).collect::<Option<_>>()?;
-        let controller = self.model.paste.controller.filter(|id| rolling.order.contains(id));
+        let controller = self.model.quorum.controller.filter(|id| rolling.order.contains(id));
         one_line([
             Some(text::rolling_by_rack(lang, Vec::from_iter(racks).join(", "))),
             controller.map(|id| text::controller_last(lang, id)),

@@ -81,6 +81,7 @@ impl Analysis {
         let used =
             volume.used_permille().map(|permille| format!("{}.{}", permille / 10, permille % 10));
         let sentence = match (fit, needed.map(size), used) {
+            (Fit::Unknown, ..) if volume.is_declared => text::declared_space(lang, name, free),
             (Fit::Unknown, Some(needed), _) => text::unknown_space(lang, name, needed),
             (Fit::Unknown, None, _) if self.volumes.0.is_empty() => text::no_free_space(lang),
             (Fit::Unknown, None, _) => text::no_free_space_of(lang, name),

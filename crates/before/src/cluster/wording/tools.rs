@@ -23,7 +23,7 @@ impl Analysis {
     /// Of a range of releases, the newest. The output of an early tool shows that the user's tools are early ones.
     pub(super) fn tools(&self) -> Tools {
         let versions = &self.simulator.versions;
-        let is_named = self.model.paste.releases.is_some()
+        let is_named = self.model.release.releases.is_some()
             || is_one_release(versions) && versions[0].release().is_some();
         let mut release = versions.iter().copied().map(release_of).max().unwrap_or(Release::LATEST);
         if !is_named && self.model.paste.hints.contains(&Hint::EarlyTool) {

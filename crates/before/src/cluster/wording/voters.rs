@@ -8,15 +8,15 @@ use crate::cluster::{Analysis, Recommendation};
 impl Analysis {
     pub(super) fn replaced_voters(&self, lang: Lang) -> Option<String> {
         let sentences =
-            self.model.paste.replaced_voters.keys().map(|id| text::replaced_voters(lang, id));
+            self.model.quorum.replaced_voters.keys().map(|id| text::replaced_voters(lang, id));
         sentences.reduce(|all, next| format!("{all} {next}"))
     }
 
     /// The repair of each voter that has a new directory id.
     pub(super) fn voter_repairs(&self, lang: Lang) -> impl Iterator<Item = Recommendation> {
-        let has_majority = self.model.paste.quorum_error.is_none()
+        let has_majority = self.model.quorum.error.is_none()
             && self.quorum.survives(&Vec::from_iter(self.quorum.down.iter().copied()));
-        let replaced = &self.model.paste.replaced_voters;
+        let replaced = &self.model.quorum.replaced_voters;
         let is_lost = !replaced.is_empty()
             && !self.quorum.survives(&Vec::from_iter(replaced.keys().copied()));
         let repairs = replaced.iter().filter(move |_| !is_lost).map(move |(id, directory)| {
@@ -44,7 +44,7 @@ impl Analysis {
 
     pub(super) fn more_controllers(&self, lang: Lang) -> Option<Recommendation> {
         let mut sentences = vec![text::add_controllers(lang, self.quorum.only_voter?)];
-        let is_static = self.model.paste.features.kraft == Some(0);
+        let is_static = self.model.release.features.kraft == Some(0);
         sentences.extend(is_static.then(|| text::needs_dynamic_quorum(lang)));
         Some(Recommendation::for_cluster(&sentences, Vec::new()))
     }

@@ -1,6 +1,7 @@
 //! Explains the Kafka clusters in a Docker Compose file, Strimzi's resources or `server.properties`.
 
 mod cluster;
+pub(crate) mod definitions;
 mod topic;
 mod values;
 
@@ -8,8 +9,8 @@ use std::collections::BTreeSet;
 
 use highwater_kafka_text::paste::blocks::compose::{BaseConfig, File, Format, RF, Service};
 use highwater_kafka_text::paste::blocks::excerpt;
-use highwater_kafka_text::paste::{MIN_ISR, ROLES, UNCLEAN, VOTERS};
-use highwater_phrase::{Lang, files as text};
+use highwater_kafka_text::paste::{MIN_ISR, UNCLEAN, VOTERS};
+use highwater_phrase::{Lang, checks, files as text};
 use highwater_protocol::control::configs::DEFAULT_MIN_ISR;
 use highwater_protocol::generation::Release;
 use highwater_protocol::leader::effective_min_isr;
@@ -18,6 +19,7 @@ use highwater_protocol::sorting::{InsertAll, SharedSort};
 use crate::files::view::{Error, Kind, NodeCard, Parsed, Section, list};
 use crate::own_cluster::OwnTopic as Topic;
 use cluster::{Cluster, DEFAULT_OFFSETS_RF, Node, OFFSETS_RF, ZOOKEEPER};
+use definitions::Definition;
 use values::number;
 
 const RELATED: [&str; 3] = ["acks-min-isr", "quorum-sizing", "combined-nodes"];
@@ -39,10 +41,11 @@ const SETTINGS: [&str; 10] = [
 /// Other settings are listed if they contain one of these, since they could change a result.
 const RELEVANT: [&str; 7] = ["replica", "sync", "isr", "leader", "flush", "retention", "session"];
 
-/// Also adds what a check of the topics needs to `broker_settings`.
+/// Also adds what a check of the topics needs to `definitions`.
 pub(crate) fn sections(
+    input: &str,
     file: &File,
-    broker_settings: &mut Vec<(u32, String, String)>,
+    definitions: &mut Vec<Vec<Definition>>,
     lang: Lang,
 ) -> Parsed<Vec<Section>> {
     let services = &file.services;
@@ -67,7 +70,7 @@ pub(crate) fn sections(
         let cluster = Cluster::read(servers, file, &mut section, lang)?;
         let created = topic::first_created(servers, &clusters, services);
         let topic = Topic::read(&cluster, created, &mut section, lang)?;
-        broker_settings.extend(settings_for_check(&cluster));
+        definitions.push(definitions::of_cluster(input, &cluster));
         describe(&cluster, &mut section, lang);
         check(&cluster, &topic, &mut section, lang)?;
         section.scenario =
@@ -82,51 +85,6 @@ pub(crate) fn sections(
         Ok(section)
     });
     sections.collect()
-}
-
-/// Each broker's minimum, unclean election and voters. Without a list of voters, every controller is one.
-fn settings_for_check(cluster: &Cluster<'_>) -> Vec<(u32, String, String)> {
-    let controllers = cluster.nodes.iter().filter(|node| node.is_controller);
-    let voters: Vec<_> = controllers.map(|it| format!("{}@{}", it.id, it.service.name)).collect();
-    let mut settings = Vec::new();
-    for Node { id, service, .. } in cluster.brokers() {
-        let given = |name| service.get(name).map(|value| value.text.clone());
-        let voters = given(VOTERS).unwrap_or_else(|| voters.join(","));
-        let voters = (!cluster.uses_zookeeper).then_some(voters);
-        for (name, value) in
-            [(MIN_ISR, given(MIN_ISR)), (UNCLEAN, given(UNCLEAN)), (VOTERS, voters)]
-        {
-            settings.extend(value.map(|value| (*id, name.to_owned(), value)));
-        }
-    }
-    let controllers = cluster.nodes.iter().filter(|node| !node.is_broker);
-    for Node { id, service, .. } in controllers {
-        for name in [MIN_ISR, UNCLEAN] {
-            settings
-                .extend(service.get(name).map(|value| (*id, name.to_owned(), value.text.clone())));
-        }
-    }
-    settings
-}
-
-/// The same for `server.properties`, each of which speaks only for the node whose id it has.
-pub(crate) fn settings_of_servers(file: &File, lang: Lang) -> Parsed<Vec<(u32, String, String)>> {
-    let mut settings = Vec::new();
-    for server in &file.services {
-        let given = [MIN_ISR, UNCLEAN, VOTERS, ROLES]
-            .into_iter()
-            .filter_map(|name| Some((name, server.get(name)?)));
-        for (name, value) in given {
-            let id = server.get("node.id").or(server.get("broker.id"));
-            let id = id.ok_or_else(|| Error::new(server.line, text::needs_id(lang)))?;
-            settings.push((
-                number(id, "node.id", 0..=i32::MAX as u32, lang)?,
-                name.to_owned(),
-                value.text.clone(),
-            ));
-        }
-    }
-    Ok(settings)
 }
 
 /// Apache's image takes its whole configuration from the variables once one is set, and always formats for KRaft.
@@ -205,6 +163,13 @@ fn check(cluster: &Cluster<'_>, topic: &Topic, section: &mut Section, lang: Lang
         cluster.nodes.iter().any(|node| node.is_controller || node.service.get(VOTERS).is_some());
     if cluster.voters == 1 && shows_voters && !cluster.uses_zookeeper {
         section.warn(highwater_phrase::before::single_controller(lang));
+    }
+    let ephemeral = Vec::from_iter(cluster.nodes.iter().filter(|node| node.service.is_ephemeral));
+    if !ephemeral.is_empty() {
+        section.warn(checks::ephemeral(lang, list(ephemeral.iter().map(|node| node.id), lang)));
+    }
+    if ephemeral.iter().any(|node| node.is_controller) {
+        section.warn(checks::ephemeral_metadata(lang));
     }
     let Some(Node { service, .. }) = cluster.brokers().next() else { return Ok(()) };
     let default = match service.image.base {

@@ -37,13 +37,15 @@ pub(super) fn text(state: &State, topics: &[&Topic]) -> String {
 pub(super) fn json(state: &State, topics: &[&Topic]) -> String {
     let node = |id| json!({"id": id, "name": address(id)});
     let origin = node(state.bootstrap_broker());
+    // With KRaft, a broker names any broker instead of the controller.
+    let controller = state.controller.map_or(-1, |_| i64::from(state.bootstrap_broker()));
     let brokers = Value::from_iter(state.listed_brokers().map(|broker| node(broker.id)));
     let topics = Value::from_iter(topics.iter().map(|topic| {
         let partitions = Value::from_iter(state.partitions_of(topic.name).map(partition_json));
         json!({"topic": topic.name, "partitions": partitions})
     }));
     format!(
-        r#"{{"originating_broker":{origin},"query":{{"topic":"*"}},"brokers":{brokers},"topics":{topics}}}"#
+        r#"{{"originating_broker":{origin},"query":{{"topic":"*"}},"controllerid":{controller},"brokers":{brokers},"topics":{topics}}}"#
     )
 }
 

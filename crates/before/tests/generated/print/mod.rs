@@ -1,17 +1,25 @@
-//! Prints a cluster in a supported format. Options supply the facts that the format lacks.
+//! Prints a cluster in a supported format. The case's sources supply the facts that the format lacks.
 
+mod brokers;
 mod configs;
+mod definitions;
 mod kcat;
 mod log_dirs;
+mod quorum;
 mod snapshot;
 mod topics;
+mod transcript;
 
 use serde_json::{Value, json};
 
 use super::answer::Request;
-use super::case::{Case, Gap, OTHER, Question, Topic};
+use super::case::{Case, Gap, Metadata, Mistake, OTHER, Question, Topic};
 use super::disks::{disk_size, new_disk_size};
+use super::sources::Source;
 use super::state::{Dir, History, State};
+
+/// The start of every run: 2026-01-01T00:00:00Z.
+const START_MILLIS: u64 = 1_767_225_600_000;
 
 /// The source of the partitions. A tool's output comes with `kafka-log-dirs.sh` and `kafka-configs.sh`.
 #[derive(Clone, Copy, PartialEq, Debug)]
@@ -60,7 +68,9 @@ pub(super) fn request(case: &Case, history: &History) -> Request {
 
 /// The topics of a source that lacks the second topic under these gaps.
 fn covered_topics<'a>(case: &'a Case, gaps: &[Gap]) -> Vec<&'a Topic> {
-    let is_partial = case.gap.is_some_and(|gap| gaps.contains(&gap));
+    let is_partial = case.gap.is_some_and(|gap| {
+        matches!(gap, Gap::TopicCreated | Gap::TopicOnlyInOffsets) || gaps.contains(&gap)
+    });
     case.topics.iter().filter(|topic| !is_partial || topic.name != OTHER).collect()
 }
 
@@ -76,20 +86,70 @@ fn tool_files(
     let History { earlier, current } = history;
     let (described, measured) = match case.gap {
         Some(Gap::OldTopics) => (earlier, current),
-        Some(Gap::OnlyBrokersAreNew) => (earlier, earlier),
+        Some(Gap::OnlyBrokersAreNew | Gap::OldOutputs | Gap::OneTopicDescribedAgain) => {
+            (earlier, earlier)
+        }
         _ => (current, current),
     };
     let with_sizes = covered_topics(case, &[Gap::TopicOnlyInConfigs, Gap::TopicWithoutSizes]);
     let with_configs = covered_topics(case, &[Gap::TopicOnlyInLogDirs]);
     let mut files = vec![
-        ("topics.txt", describe(described, &described_topics(case))),
+        (
+            "topics.txt",
+            describe(described, &described_topics(case))
+                + &transcript::below_description(case, current),
+        ),
         ("configs.txt", configs::print(case, described, &with_configs)),
         ("log-dirs.txt", log_dirs::print(measured, &with_sizes)),
     ];
     if case.gap == Some(Gap::OnlyBrokersAreNew) {
         files.push(("brokers.txt", kcat::text(current, &[])));
     }
+    files.extend(other_files(case, described, current));
     files
+}
+
+/// The files of the case's sources, apart from the description.
+fn other_files(case: &Case, described: &State, current: &State) -> Vec<(&'static str, String)> {
+    let (sources, has_quorum) = (case.sources, case.metadata != Metadata::ZooKeeper);
+    // The input has to show the racks that a mistyped option contradicts.
+    let shows_racks =
+        case.mistake == Some(Mistake::DistinctRacks) && sources.racks == Source::Typed;
+    let lists_brokers = sources.liveness == Source::ApiVersions
+        || sources.racks == Source::ApiVersions && !case.racks.is_empty();
+    let lists_endpoints = sources.liveness == Source::Endpoints
+        || sources.racks == Source::Endpoints && !case.racks.is_empty();
+    let mut with_racks = case.clone();
+    with_racks.sources.racks = Source::ApiVersions;
+    let all = [
+        (
+            has_quorum && sources.uses(Source::QuorumTable),
+            "quorum.txt",
+            quorum::table(case, described),
+        ),
+        (
+            has_quorum && sources.uses(Source::QuorumStatus),
+            "status.txt",
+            quorum::status(case, described),
+        ),
+        (lists_brokers, "api-versions.txt", brokers::api_versions(case, described)),
+        (shows_racks, "racks.txt", brokers::api_versions(&with_racks, described)),
+        (lists_endpoints, "endpoints.txt", brokers::endpoints(case, described)),
+        (sources.uses(Source::Features), "features.txt", brokers::features(case)),
+        (
+            sources.uses(Source::ZooKeeperShell),
+            "zookeeper.txt",
+            format!(
+                "$ zookeeper-shell.sh zk.example:2181 ls /brokers/ids\n{}",
+                brokers::registered(described)
+            ),
+        ),
+        (sources.uses(Source::BareList), "list.txt", brokers::registered(current)),
+        (sources.uses(Source::Properties), "properties.txt", definitions::properties(case)),
+        (sources.uses(Source::Compose), "compose.yaml", definitions::compose(case)),
+        (sources.uses(Source::Strimzi), "kafka.yaml", definitions::strimzi(case, current)),
+    ];
+    all.into_iter().filter(|(is_used, ..)| *is_used).map(|(_, name, text)| (name, text)).collect()
 }
 
 fn options(case: &Case, current: &State) -> Value {
@@ -109,18 +169,49 @@ fn options(case: &Case, current: &State) -> Value {
             json!(Vec::from_iter(described_topics(case).into_iter().map(rate)).join(","));
     }
     if Format::TOOLS.contains(&case.format) {
-        options["kafka"] = json!(case.release());
-        options["metadata"] = json!("kraft");
-        options["elr"] = json!(case.has_elr);
-        options["controllers"] = json!([]);
+        add_typed_facts(case, &mut options);
+    }
+    match case.mistake {
+        Some(Mistake::AllBrokersVote) => options["controllers"] = json!(case.brokers),
+        Some(Mistake::NoBrokerVotes) => options["controllers"] = json!([]),
+        Some(Mistake::DistinctRacks) => {
+            let racks = case.brokers.iter().map(|broker| format!("{broker}=rack-{broker}"));
+            options["racks"] = json!(Vec::from_iter(racks).join(","));
+        }
+        None => {}
     }
     options
+}
+
+fn add_typed_facts(case: &Case, options: &mut Value) {
+    let sources = case.sources;
+    if sources.release == Source::Typed {
+        options["kafka"] = json!(case.release());
+        options["elr"] = json!(case.has_elr);
+    }
+    if sources.mode == Source::Typed {
+        options["metadata"] =
+            json!(if case.metadata == Metadata::ZooKeeper { "zookeeper" } else { "kraft" });
+    }
+    if sources.quorum == Source::Typed {
+        let is_combined = matches!(case.metadata, Metadata::Combined(_));
+        options["controllers"] = json!(if is_combined { case.voters() } else { Vec::new() });
+    }
+    if sources.racks == Source::Typed {
+        let racks = case.racks.iter().map(|(broker, rack)| format!("{broker}={rack}"));
+        options["racks"] = json!(Vec::from_iter(racks).join(","));
+    }
+    if sources.minimum == Source::Typed {
+        options["minIsr"] = json!(case.inherited_minimum);
+    }
 }
 
 /// The free space in the subject's fullest directory, unless a snapshot shows it.
 fn free_space(case: &Case, current: &State) -> Option<u64> {
     let used = current.broker(case.subject).dirs.iter().map(Dir::used).max()?;
     let free = disk_size(case, current, case.subject) - used;
-    let is_needed = Format::TOOLS.contains(&case.format) && case.question != Question::Restart;
+    let is_needed = Format::TOOLS.contains(&case.format)
+        && case.question != Question::Restart
+        && case.sources.disk_size == Source::Typed;
     new_disk_size(case, current).or(is_needed.then_some(free))
 }

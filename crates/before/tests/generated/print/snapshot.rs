@@ -1,18 +1,16 @@
-//! The output of `highwater snapshot`, for a cluster with three separate controllers.
+//! The output of `highwater snapshot`.
 
 use std::collections::BTreeMap;
 
 use serde_json::{Value, json};
 
 use super::configs::{self, Settings};
-use crate::generated::case::{Case, Side, Topic};
+use super::{START_MILLIS, quorum};
+use crate::generated::case::{Case, Metadata, OTHER, Side, Topic};
 use crate::generated::disks::disk_size;
 use crate::generated::state::{Broker, Dir, Partition, State};
 
-/// The start of every run: 2026-01-01T00:00:00Z.
-const START_MILLIS: u64 = 1_767_225_600_000;
 const RECORD_BYTES: u64 = 1000;
-const CONTROLLERS: [u32; 3] = [9001, 9002, 9003];
 
 fn fact(request: &str, node: u32, value: impl Into<Value>) -> Value {
     json!({"request": request, "node": node, "value": value.into()})
@@ -31,7 +29,9 @@ pub(super) fn print(case: &Case, state: &State, current: &State) -> String {
     let topics = case.topics.iter().map(|described| topic(case, state, described));
     let (features, fenced) = if case.has_elr {
         let fenced = state.brokers.iter().filter(|broker| broker.is_fenced);
-        let fenced = Value::from_iter(fenced.map(|broker| json!({"id": broker.id, "rack": null})));
+        let fenced = Value::from_iter(
+            fenced.map(|broker| json!({"id": broker.id, "rack": case.racks.get(&broker.id)})),
+        );
         (
             json!({"metadata.version": 33, "eligible.leader.replicas.version": 1}),
             fact("DescribeCluster", node, fenced),
@@ -39,7 +39,7 @@ pub(super) fn print(case: &Case, state: &State, current: &State) -> String {
     } else {
         (json!({"metadata.version": 21}), absent("DescribeCluster", node, "unsupported"))
     };
-    let snapshot = json!({
+    let mut snapshot = json!({
         "format": "highwater-snapshot",
         "version": 1,
         "takenAt": format!("2026-01-01T00:{:02}:{:02}Z", seconds / 60, seconds % 60),
@@ -48,7 +48,8 @@ pub(super) fn print(case: &Case, state: &State, current: &State) -> String {
         "metadataMode": fact("ApiVersions", node, "kraft"),
         "features": fact("ApiVersions", node, features),
         "controller": absent("Metadata", node, "unsupported"),
-        "quorum": fact("DescribeQuorum", node, quorum(state)),
+        "quorum": quorum::of_snapshot(case, state)
+            .map_or(absent("DescribeQuorum", node, "timed-out"), |quorum| fact("DescribeQuorum", node, quorum)),
         "freshness": fact("ApiVersions", node, "caught-up"),
         "hiddenPartitions": fact("DescribeConfigs", node, 0),
         "partitionsWithoutListener": fact("Metadata", node, 0),
@@ -58,21 +59,15 @@ pub(super) fn print(case: &Case, state: &State, current: &State) -> String {
         "reassignments": fact("ListPartitionReassignments", node, reassignments(state)),
         "topics": fact("Metadata", node, Value::from_iter(topics)),
     });
+    if case.metadata == Metadata::ZooKeeper {
+        snapshot["metadataMode"] = fact("ApiVersions", node, "zookeeper");
+        snapshot["features"] = fact("ApiVersions", node, json!({}));
+        snapshot["controller"] = fact("Metadata", node, state.controller.map_or(-1, i64::from));
+        snapshot["freshness"] = fact("Metadata", node, "confirmed");
+        snapshot["quorum"] = absent("DescribeQuorum", node, "unsupported");
+        snapshot["elr"] = absent("DescribeTopicPartitions", node, "unsupported");
+    }
     if case.seed.is_multiple_of(2) { format!("{snapshot:#}\n") } else { format!("{snapshot}\n") }
-}
-
-fn quorum(state: &State) -> Value {
-    let member = |id: u32, is_running: bool| {
-        let time = START_MILLIS + state.millis - if is_running { 0 } else { 3000 };
-        json!({"id": id, "logEndOffset": 98, "lastFetchTimestamp": time, "lastCaughtUpTimestamp": time})
-    };
-    let observers = state.listed_brokers().map(|broker| member(broker.id, broker.is_running));
-    json!({
-        "leader": CONTROLLERS[0],
-        "highWatermark": 98,
-        "voters": CONTROLLERS.map(|id| member(id, true)),
-        "observers": Value::from_iter(observers),
-    })
 }
 
 fn elr(state: &State) -> Value {
@@ -100,10 +95,20 @@ fn settings(defaults: [(&str, &str); 2], overrides: Settings, source: &str) -> V
     settings
 }
 
+fn inherit_minimum(case: &Case, settings: &mut Value) {
+    if let Some(minimum) = case.inherited_minimum {
+        settings["min.insync.replicas"] =
+            json!({"value": minimum.to_string(), "source": "STATIC_BROKER_CONFIG"});
+    }
+}
+
 fn topic(case: &Case, state: &State, topic: &Topic) -> Value {
     let defaults =
         [Side::Leader, Side::Follower].map(|side| (configs::throttled_replicas_key(side), ""));
-    let settings = settings(defaults, configs::of_topic(case, topic), "DYNAMIC_TOPIC_CONFIG");
+    let mut settings = settings(defaults, configs::of_topic(case, topic), "DYNAMIC_TOPIC_CONFIG");
+    if topic.name == OTHER {
+        inherit_minimum(case, &mut settings);
+    }
     let partitions = state.partitions_of(topic.name).map(|partition| {
         json!({
             "partition": partition.number,
@@ -129,11 +134,17 @@ fn broker(case: &Case, state: &State, broker: &Broker, disk_size: u64) -> Value 
         }
     };
     let defaults = [("min.insync.replicas", "1"), ("unclean.leader.election.enable", "false")];
-    let settings = settings(defaults, configs::of_broker(case, broker.id), "DYNAMIC_BROKER_CONFIG");
+    let mut settings =
+        settings(defaults, configs::of_broker(case, broker.id), "DYNAMIC_BROKER_CONFIG");
+    inherit_minimum(case, &mut settings);
+    if let Some(throttle) = case.set_throttle.as_ref().filter(|throttle| throttle.is_default) {
+        settings[configs::rate_key(throttle.side)] =
+            json!({"value": throttle.rate.to_string(), "source": "DYNAMIC_DEFAULT_BROKER_CONFIG"});
+    }
     let dirs = broker.dirs.iter().map(|dir| log_dir(state, dir, disk_size));
     json!({
         "id": broker.id,
-        "rack": null,
+        "rack": case.racks.get(&broker.id),
         "settings": response("DescribeConfigs", settings),
         "logDirs": response("DescribeLogDirs", dirs.collect()),
         "offsets": response("ListOffsets", offsets(state, broker.id)),

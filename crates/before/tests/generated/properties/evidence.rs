@@ -59,6 +59,7 @@ impl Evidence {
                     brokers: vec![broker],
                     scope: Scope::AllTopics,
                     lists_replicas: false,
+                    is_default: false,
                 });
             }
             _ => return None,

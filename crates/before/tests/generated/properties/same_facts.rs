@@ -77,11 +77,13 @@ fn a_pasted_throttle_gives_the_same_answer_as_a_typed_one() {
 /// snapshot has the size of each disk, and `kafka-log-dirs.sh` does not say why it omits a broker.
 /// Two snapshots lack the offsets of a leader that did not answer, and so its write rates.
 fn other_formats(case: &Case) -> impl Iterator<Item = Format> {
-    let has_extra_facts = case.small_disk.is_some() || case.fault == Fault::BrokerDown;
+    let is_down =
+        matches!(case.fault, Fault::BrokerDown | Fault::VoterDown | Fault::ZooKeeperBrokerDown);
+    let has_extra_facts = case.small_disk.is_some() || is_down;
     let is_snapshot = |format| Format::SNAPSHOTS.contains(&format);
     case.fault.formats().iter().copied().filter(move |format| {
         *format != case.format
-            && case.fault != Fault::BrokerNotFencedYet
+            && !matches!(case.fault, Fault::BrokerNotFencedYet | Fault::VoterNotFencedYet)
             && (!has_extra_facts || is_snapshot(*format) == is_snapshot(case.format))
     })
 }

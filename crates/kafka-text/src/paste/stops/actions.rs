@@ -24,6 +24,8 @@ const RESOURCE_KINDS: &[&str] =
     &["deploy", "deployment", "node", "po", "pod", "pods", "statefulset", "sts"];
 const OTHER_KINDS: &[&str] =
     &["configmap", "image", "job", "kafkatopic", "kafkauser", "network", "pvc", "secret", "volume"];
+const RESOURCE_CHANGES: &[&str] =
+    &["annotate", "apply", "edit", "patch", "replace", "rollback", "upgrade"];
 const OPTIONS_WITH_VALUE: &[&str] = &[
     "--context",
     "--for",
@@ -152,6 +154,15 @@ fn effect_of(word: &str) -> Option<Effect> {
 
 fn action(words: &[&str]) -> Option<(Effect, Vec<Name>)> {
     let has = |wanted: &str| words.contains(&wanted);
+    // A changed resource makes an operator restart brokers, or change topics.
+    let is_preview = words.iter().any(|word| word.starts_with("--dry-run"));
+    if ["kubectl", "oc", "helm"].into_iter().any(has)
+        && RESOURCE_CHANGES.iter().any(|verb| has(verb))
+        && !has("exec")
+        && !is_preview
+    {
+        return Some((Effect::Unknown, vec![Name::All]));
+    }
     // Kubernetes starts a pod by itself, so waiting for the pod stands for the start.
     if has("rollout") && has("status") {
         return Some((Effect::Start, vec![Name::All]));

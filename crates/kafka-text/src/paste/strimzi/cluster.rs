@@ -6,11 +6,12 @@ use highwater_protocol::sorting::InsertAll;
 use highwater_protocol::version::{MetadataMode, Release};
 use yaml_rust2::Yaml;
 
-use super::{count, scalar};
-use crate::described::Wanted;
+use super::{count, scalar, storage};
+use crate::described::{Limit, Wanted};
 use crate::paste::blocks::compose::{File, Format, MAX_SERVICES, RF, Service, Value};
+use crate::paste::inventory::{BrokerFact, ClusterFact, Entry, Volume};
 use crate::paste::reader::Reader;
-use crate::paste::{Parsed, error, excerpt};
+use crate::paste::{MIN_ISR, Parsed, UNCLEAN, error, excerpt};
 
 #[derive(Default)]
 pub(in crate::paste) struct Resources {
@@ -21,7 +22,9 @@ pub(in crate::paste) struct Resources {
 struct Kafka {
     name: String,
     line: usize,
-    release: Option<Release>,
+    version: Option<String>,
+    /// The brokers' volumes, unless a node pool has its own.
+    volumes: Vec<Volume>,
     settings: BTreeMap<String, Value>,
     default_replicas: u32,
     default_partitions: u32,
@@ -38,6 +41,8 @@ struct Pool {
     replicas: u32,
     /// From its status; empty in a manifest.
     ids: Vec<u32>,
+    line: usize,
+    volumes: Vec<Volume>,
 }
 
 impl Pool {
@@ -49,7 +54,7 @@ impl Pool {
 fn node_count(parent: &Yaml, line: usize) -> Parsed<Option<u32>> {
     match count(parent, "replicas", line)? {
         Some(count) if count as usize > crate::paste::MAX_BROKERS => {
-            Err(error(line, "", Wanted::SmallerInput))
+            Err(error(line, "", Wanted::Within(Limit::Brokers)))
         }
         count => Ok(count),
     }
@@ -65,7 +70,8 @@ impl Resources {
         self.clusters.push(Kafka {
             name: excerpt(&scalar(&resource["metadata"]["name"]).unwrap_or_default()),
             line,
-            release: scalar(&kafka["version"]).and_then(|version| Release::parse(&version)),
+            version: scalar(&kafka["version"]),
+            volumes: storage::volumes(&kafka["storage"]),
             settings: settings.insert_all(),
             default_replicas: count(config, RF, line)?.unwrap_or(1),
             default_partitions: count(config, "num.partitions", line)?.unwrap_or(1),
@@ -92,13 +98,15 @@ impl Resources {
                 .filter_map(|id| id.parse().ok())
                 .collect(),
             name,
+            line,
+            volumes: storage::volumes(&spec["storage"]),
         });
         self.check_size(line)
     }
 
     fn check_size(&self, line: usize) -> Parsed<()> {
         let is_too_large = self.clusters.len() + self.pools.len() > MAX_SERVICES;
-        if is_too_large { Err(error(line, "", Wanted::SmallerInput)) } else { Ok(()) }
+        if is_too_large { Err(error(line, "", Wanted::Within(Limit::Resources))) } else { Ok(()) }
     }
 
     /// One file for each `Kafka` resource, with a service for each pod.
@@ -116,6 +124,8 @@ impl Resources {
                     roles,
                     replicas,
                     ids: Vec::new(),
+                    line: kafka.line,
+                    volumes: kafka.volumes.clone(),
                 });
             }
             // The operator gives each new node the lowest id that is free.
@@ -146,45 +156,84 @@ impl Kafka {
             [mode, ("node.id", id.to_string())]
                 .map(|(name, text)| (name.to_owned(), Value::plain(self.line, text))),
         );
-        Service::with_settings(
+        let (name, release) = (
             format!("{}-{}-{id}", self.name, pool.name),
-            self.line,
-            self.release,
-            settings,
-        )
+            self.version.as_deref().and_then(Release::parse),
+        );
+        let is_ephemeral = pool.volumes.iter().any(|volume| volume.is_ephemeral);
+        Service { is_ephemeral, ..Service::with_settings(name, self.line, release, settings) }
     }
 }
 
 impl Reader {
-    /// Applies the defaults and the voters of a single cluster to the topics.
+    /// Adds the facts of the resources, and applies the defaults of a single cluster to the topics.
     pub(in crate::paste) fn end_strimzi(&mut self) {
-        if let [kafka] = &self.strimzi.clusters[..] {
+        let Resources { clusters, pools } = &self.strimzi;
+        if let [kafka] = &clusters[..] {
             for topic in self.paste.topics.iter_mut().filter(|topic| topic.is_manifest) {
                 topic.replication_factor.get_or_insert(kafka.default_replicas);
                 topic.partition_count.get_or_insert(kafka.default_partitions);
             }
         }
-        let pools = &self.strimzi.pools;
+        // A resource says what is wanted, so its facts replace none that a tool has reported.
+        let inventory = &mut self.paste.inventory;
+        let mut add = |line, fact| inventory.cluster.push(Entry { line, fact });
+        for kafka in clusters {
+            kafka.version.iter().for_each(|version| {
+                add(kafka.line, ClusterFact::ConfiguredVersion(version.clone()))
+            });
+            for (name, value) in kafka
+                .settings
+                .iter()
+                .filter(|(name, _)| [MIN_ISR, UNCLEAN].contains(&name.as_str()))
+            {
+                add(kafka.line, ClusterFact::Setting(name.clone(), value.text.clone()));
+            }
+            if kafka.zookeepers.is_some() {
+                add(kafka.line, ClusterFact::Mode(MetadataMode::ZooKeeper));
+            }
+            if pools.is_empty() && !kafka.volumes.is_empty() {
+                add(
+                    kafka.line,
+                    ClusterFact::Volumes { are_of_brokers: true, volumes: kafka.volumes.clone() },
+                );
+            }
+        }
         if pools.iter().any(|pool| pool.cluster != pools[0].cluster) {
             return;
         }
         let controllers = || pools.iter().filter(|pool| pool.has_role("controller"));
-        self.paste.has_combined_nodes |= controllers().any(|pool| pool.has_role("broker"));
-        if controllers().next().is_some()
-            && self.strimzi.clusters.iter().all(|it| it.zookeepers.is_none())
-        {
-            self.paste.mode.get_or_insert(MetadataMode::KRaft);
+        if let Some(pool) = controllers().find(|pool| pool.has_role("broker")) {
+            add(pool.line, ClusterFact::CombinedNodes);
         }
-        let mut voters: BTreeSet<u32> =
-            controllers().flat_map(|pool| &pool.ids).copied().insert_all();
-        if voters.is_empty() && pools.len() == 1 && pools[0].has_role("broker") {
-            let partitions = self.paste.topics.iter().flat_map(|topic| &topic.described.partitions);
-            voters.extend(partitions.flat_map(|partition| &partition.replicas));
+        if let Some(first) = controllers().next() {
+            if clusters.iter().all(|kafka| kafka.zookeepers.is_none()) {
+                add(first.line, ClusterFact::Mode(MetadataMode::KRaft));
+            }
+            let mut voters: BTreeSet<u32> =
+                controllers().flat_map(|pool| &pool.ids).copied().insert_all();
+            if voters.is_empty() && pools.len() == 1 && first.has_role("broker") {
+                let partitions =
+                    self.paste.topics.iter().flat_map(|topic| &topic.described.partitions);
+                voters.extend(partitions.flat_map(|partition| &partition.replicas));
+            }
+            if !voters.is_empty()
+                && voters.len() == controllers().map(|pool| pool.replicas as usize).sum::<usize>()
+            {
+                add(first.line, ClusterFact::Voters(voters));
+            }
         }
-        if !voters.is_empty()
-            && voters.len() == controllers().map(|pool| pool.replicas as usize).sum::<usize>()
-        {
-            self.paste.static_voters.insert(voters);
+        for pool in pools.iter().filter(|pool| !pool.volumes.is_empty()) {
+            if pool.ids.is_empty() {
+                let fact = ClusterFact::Volumes {
+                    are_of_brokers: pool.has_role("broker"),
+                    volumes: pool.volumes.clone(),
+                };
+                inventory.add_cluster(pool.line, fact);
+            }
+            for id in &pool.ids {
+                inventory.add_broker(*id, pool.line, BrokerFact::Volumes(pool.volumes.clone()));
+            }
         }
     }
 }

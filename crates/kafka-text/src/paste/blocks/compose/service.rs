@@ -60,6 +60,8 @@ pub struct Service {
     pub settings: BTreeMap<String, Value>,
     /// What can change the settings and is not in the file.
     pub external: Vec<String>,
+    /// Whether a volume is deleted with the pod.
+    pub is_ephemeral: bool,
 }
 
 /// A topic that a service creates.
@@ -90,6 +92,7 @@ impl Service {
             environment: BTreeMap::new(),
             settings,
             external: Vec::new(),
+            is_ephemeral: false,
         }
     }
 
@@ -150,6 +153,7 @@ impl Service {
             hosts: [name.into(), value(get("hostname")).text, value(get("container_name")).text],
             replicas: value(get("deploy").and_then(|it| it.get("replicas")).or(get("scale"))),
             external: external.map(|it| excerpt(&it)).collect(),
+            is_ephemeral: false,
             reference,
             image,
             command,

@@ -1,0 +1,108 @@
+//! The one thing that an operator should do about an answer.
+
+use highwater_kafka_text::paste::Doubt;
+use highwater_phrase::{Lang, checks as text};
+use highwater_protocol::sorting::SharedSort;
+
+use super::lists::{first_few, ranges};
+use crate::cluster::checks::Asked;
+use crate::cluster::{
+    Analysis, BrokerState, Check, CheckName, CheckStatus, NextAction, Question, Recommendation,
+    Section,
+};
+
+impl Analysis {
+    pub(super) fn next_action(
+        &self,
+        checks: &[Check],
+        sections: &[Section],
+        recommendations: &[Recommendation],
+        lang: Lang,
+    ) -> Option<NextAction> {
+        let action_of = |question| {
+            sections.iter().find(|section| section.question == question)?.actions.first().cloned()
+        };
+        let repair = || action_of(Question::Now).or_else(|| self.wait_for_nodes(lang));
+        let recommended =
+            || recommendations.first().map(|recommendation| recommendation.text.clone());
+        let Some(failed) = checks.iter().find(|check| check.status == CheckStatus::Failed) else {
+            let text = self.how_to_proceed(lang).or_else(repair).or_else(recommended)?;
+            return Some(NextAction { text, command: None });
+        };
+        let (text, command) = match failed.name {
+            CheckName::Input => self.correct_input(lang),
+            CheckName::Logs => (text::next_logs(lang), Some(self.tools().describe_topics())),
+            CheckName::Quorum if let Some(text) = self.wait_for_nodes(lang) => (text, None),
+            CheckName::Quorum if self.is_quorum_observed() => (text::next_voters(lang), None),
+            CheckName::Quorum => (text::next_quorum(lang), self.command_for(CheckName::Quorum)),
+            CheckName::Replicas if self.model.failed_directories().next().is_some() => {
+                (text::next_directory(lang), None)
+            }
+            CheckName::Replicas if self.asked == Asked::Change => (
+                action_of(Question::Change)
+                    .or_else(repair)
+                    .unwrap_or_else(|| text::next_change(lang)),
+                None,
+            ),
+            CheckName::Replicas => {
+                (repair().or_else(recommended).unwrap_or_else(|| text::next_replicas(lang)), None)
+            }
+            CheckName::Racks => (text::next_racks(lang), None),
+            CheckName::DiskSpace => (text::next_space(lang), None),
+            CheckName::CopyTime => (
+                self.wait_for_nodes(lang)
+                    .filter(|_| !self.copied.copies.down.is_empty())
+                    .unwrap_or_else(|| text::next_copy(lang)),
+                None,
+            ),
+            CheckName::Throttles => (text::next_throttle(lang), None),
+        };
+        Some(NextAction { text, command })
+    }
+
+    fn how_to_proceed(&self, lang: Lang) -> Option<String> {
+        Some(match self.asked {
+            Asked::State => return None,
+            Asked::Restart(id) if self.restarted_controller().is_some() => {
+                text::next_restart_controller(lang, id)
+            }
+            Asked::Restart(id) if !self.model.brokers[&id].is_running() => {
+                text::next_start(lang, id)
+            }
+            Asked::Restart(id) => text::next_restart(lang, id),
+            Asked::Replace(id) => text::next_replace(lang, id),
+            Asked::Change if self.change.as_ref()?.targets.is_empty() => text::next_set(lang),
+            Asked::Change => text::next_plan(lang),
+        })
+    }
+
+    /// Names the brokers and the voters that are down or behind.
+    fn wait_for_nodes(&self, lang: Lang) -> Option<String> {
+        let mut nodes = self.model.ids(|node| node.state != BrokerState::Up);
+        nodes.extend(
+            self.quorum.down.iter().chain(self.change.iter().flat_map(|change| &change.down)),
+        );
+        nodes.sort_shared();
+        nodes.dedup();
+        (!nodes.is_empty()).then(|| text::next_wait(lang, first_few(lang, &ranges(&nodes), 8)))
+    }
+
+    fn correct_input(&self, lang: Lang) -> (String, Option<String>) {
+        let model = &self.model;
+        let mut lines = model.contradictions.iter().flat_map(|contradiction| contradiction.lines);
+        let is_silent = |doubt: &Doubt| matches!(doubt, Doubt::NotFetching(_));
+        if let Some(line) = lines.find(|line| model.inventory.is_typed(*line)) {
+            (text::next_option(lang, self.place(line, lang)), None)
+        } else if let Some(text) =
+            self.wait_for_nodes(lang).filter(|_| model.doubts.iter().any(is_silent))
+        {
+            (text, None)
+        } else if model.doubts.iter().any(|doubt| matches!(doubt, Doubt::NotUnderstood { .. })) {
+            (text::next_unknown_line(lang), None)
+        } else if model.release.is_from_snapshot {
+            (text::next_snapshot(lang), None)
+        } else {
+            (text::next_describe(lang), Some(self.tools().describe_topics()))
+        }
+    }
+}
