@@ -177,6 +177,6 @@ fn summary(snapshot: &Snapshot, file: &str, lang: Lang) -> String {
     let hidden = hidden_partitions.get().ok().filter(|count| **count > 0);
     lines.extend(hidden.map(|count| before::hidden_partitions(lang, grouped(*count as u64))));
     lines.extend((!failures.is_empty()).then(|| text::not_read(lang, failures.join(", "))));
-    lines.push(text::next(lang, format!("highwater before --describe {}", shell_quote(file))));
+    lines.push(text::next(lang, format!("highwater before {}", shell_quote(file))));
     lines.join("\n") + "\n"
 }

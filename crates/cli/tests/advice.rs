@@ -54,7 +54,7 @@ fn before_does_not_advise_emptying_the_elr_of_an_under_replicated_topic() {
 "
         );
         let described = file("sibling.txt", &described);
-        let output = highwater(&["before", "--describe", &described, "--reassign", &plan]);
+        let output = highwater(&["before", "--describe", &described, "--reassign", &plan, "--all"]);
         let text = String::from_utf8_lossy(&output.stdout);
         assert!(text.contains("loses every acknowledged record"), "{output:?}");
         assert_eq!(text.contains("Empty the ELR"), is_advised, "{text}");

@@ -72,7 +72,7 @@ fn json(output: &Output) -> Value {
 fn the_loss_of_a_real_cluster_is_foreseen_with_a_way_out() {
     let described = file("reduced.txt", &reduced("elr"));
     let plan = file("three.json", PLAN);
-    let arguments = ["before", "--describe", &described, "--reassign", &plan];
+    let arguments = ["before", "--describe", &described, "--reassign", &plan, "--all"];
     let told = text(&highwater(&arguments));
     let verdict =
         "During this change, restarting broker 0 loses every acknowledged record of orders-1.";
@@ -97,7 +97,8 @@ fn a_move_that_is_under_way_is_no_less_dangerous() {
     let described = format!("{}\n{}\n{}\n", header(&recording).expect("one"), first[0], second[2]);
     let described = file("under-way.txt", &described);
     let plan = file("again.json", PLAN);
-    let told = text(&highwater(&["before", "--describe", &described, "--reassign", &plan]));
+    let told =
+        text(&highwater(&["before", "--describe", &described, "--reassign", &plan, "--all"]));
     assert!(told.contains("Already true without it: "), "{told}");
     assert!(told.contains("- Restarting broker 0 loses every acknowledged record"), "{told}");
 }
@@ -131,6 +132,7 @@ fn without_elr_the_same_plan_only_stops_writes() {
             "--generation",
             generation,
             "--unclean=off",
+            "--all",
         ];
         let told = text(&highwater(&arguments));
         assert!(told.contains("\n\nDo not make this change as planned. This change by itself stops writes to orders-1.\n"), "{told}");
@@ -237,7 +239,7 @@ fn bad_input_is_told_with_file_and_line() {
             &["--describe", "x", "--without", "rain"],
             "clean-stop, crash, power-cut, isolation, empty-disk",
         ),
-        (&["--set", "min.insync.replicas=1"], "--describe <FILE>"),
+        (&["--set", "min.insync.replicas=1"], "<FILE>"),
         (&["--describe", "x", "--set", "retention.ms=1"], "expected min.insync.replicas=N"),
     ] {
         let output = highwater(&[&["before"], arguments].concat());

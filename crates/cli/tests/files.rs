@@ -88,11 +88,12 @@ fn a_large_log_is_read_from_a_file_or_stdin_also_without_a_temporary_folder() {
     let log = file("files-large.log", &(routine.repeat(600) + "ERROR the disk is full"));
     let folder = env!("CARGO_TARGET_TMPDIR");
     for (name, folder) in [(&*log, folder), ("-", folder), ("-", &format!("{folder}/absent"))] {
-        let output = command(&["before", "--describe", topics, "--describe", name, "--restart=7"])
-            .stdin(std::fs::File::open(&log).unwrap())
-            .env("TMPDIR", folder)
-            .output()
-            .unwrap();
+        let output =
+            command(&["before", "--describe", topics, "--describe", name, "--restart=7", "--all"])
+                .stdin(std::fs::File::open(&log).unwrap())
+                .env("TMPDIR", folder)
+                .output()
+                .unwrap();
         let report = String::from_utf8_lossy(&output.stdout);
         assert!(report.contains("Line 601 (\"ERROR the disk is full\")"), "{name}: {output:?}");
     }

@@ -56,8 +56,15 @@ fn a_topic_that_is_well_set_endures_every_single_event() {
     let described =
         topic("min.insync.replicas=2", &[WHOLE, &WHOLE.replace("Leader: 0", "Leader: 1")]);
     let path = file("well.txt", &described);
-    let told =
-        text(&["before", "--describe", &path, "--fail-on-violation", "--elr=on", "--unclean=off"]);
+    let told = text(&[
+        "before",
+        "--all",
+        "--describe",
+        &path,
+        "--fail-on-violation",
+        "--elr=on",
+        "--unclean=off",
+    ]);
     let verdict = "No single event loses an acknowledged record or stops writes. Not checked: quorum, disk space, logs.\n";
     assert!(told.contains(verdict), "{told}");
     assert!(told.contains("Can be restarted now, one at a time: 0, 1, 2.\n"), "{told}");
@@ -108,7 +115,7 @@ fn each_unwise_setting_is_named_with_what_to_type() {
     assert_eq!(set("min.insync.replicas=1", alone), ["min.insync.replicas=2 later"]);
 
     let path = file("unclean.txt", &topic(unclean, &[WHOLE]));
-    let told = text(&["before", "--describe", &path]);
+    let told = text(&["before", "--all", "--describe", &path]);
     let command = " kafka-configs.sh --bootstrap-server localhost:9092 --alter --entity-type topics \
                    --entity-name 'orders' --add-config unclean.leader.election.enable=false\n";
     assert!(told.contains(command), "{told}");
@@ -119,13 +126,20 @@ fn a_plan_that_would_do_harm_comes_after_the_setting_that_makes_it_safe() {
     let path = file("reduced-advice.txt", &topic("min.insync.replicas=2", &[WHOLE, REDUCED]));
     let out = format!("{path}.out");
     let _ = std::fs::remove_dir_all(&out);
-    let told = text(&["before", "--describe", &path, "--out", &out, "--unclean=off"]);
+    let told = text(&["before", "--all", "--describe", &path, "--out", &out, "--unclean=off"]);
     let (_, rest) = told.split_once("--add-config min.insync.replicas=1\n").expect(&told);
     assert!(rest.contains("plan-1.json --throttle 50000000 --execute"), "{told}");
     assert_eq!(code(&highwater(&["check", &format!("{out}/finding-1.hw")])), 0);
     assert_eq!(code(&highwater(&["before", "--describe", &path, "--out", &out])), 3);
 
-    let told = text(&["before", "--describe", &path, "--reassign", &format!("{out}/plan-1.json")]);
+    let told = text(&[
+        "before",
+        "--all",
+        "--describe",
+        &path,
+        "--reassign",
+        &format!("{out}/plan-1.json"),
+    ]);
     assert!(told.contains("During this change, restarting broker 0 loses every"), "{told}");
 }
 

@@ -74,7 +74,7 @@ fn files_can_be_asked_about() {
 #[test]
 fn what_can_not_be_answered_is_said() {
     let cases: [(&[&str], &str); 9] = [
-        (&["danger"], "error: the following required arguments were not provided:\n  <SCENARIO>"),
+        (&["danger"], "error: the following required arguments were not provided: <SCENARIO>"),
         (&["danger", "kip101-loss", "now"], "error: unexpected argument 'now'"),
         (&["windows", "kip101-loss", "--at", "1s"], "error: unexpected argument '--at'"),
         (&["inspect", "kip101-loss", "broker-9"], "at 18010 ms there is no `broker-9`"),

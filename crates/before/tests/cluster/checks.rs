@@ -164,12 +164,12 @@ fn a_contradiction_names_both_places() {
     );
     assert_checks(&with_size(50 * GB), restart(), &[], "can be restarted");
     let fenced = files("topics.txt sizes.txt")
-        + "ID HOST PORT RACK STATE ENDPOINT_TYPE\n4 d 9092 null fenced broker\n";
+        + "ID HOST PORT RACK STATE ENDPOINT_TYPE\n3 d 9092 null fenced broker\n";
     assert_checks(
         &fenced,
         json!({"restart": 1, "controllers": []}),
-        &[Input],
-        "also as not running (line 7; line 9)",
+        &[Input, Replicas],
+        "also as not running (line 2; line 9)",
     );
     let racks =
         files("topics.txt") + "a:9092 (id: 1 rack: a) -> (\n)\na:9092 (id: 1 rack: b) -> (\n)\n";

@@ -34,7 +34,14 @@ fn a_snapshot_before_the_last_step_of_an_upgrade_gets_the_command() {
         .replace("DYNAMIC_DEFAULT_BROKER_CONFIG", STATIC);
     let expected =
         format!("{ADVICE}|{COMMAND}|unless the controllers' properties|!None for the settings");
-    assert_answer(&snapshot, json!({"controllers": []}), Some(true), &expected);
+    let mut separate: Value = serde_json::from_str(&snapshot).unwrap();
+    let quorum = &mut separate["quorum"]["value"];
+    quorum["observers"] = quorum["voters"].clone();
+    for voter in quorum["voters"].as_array_mut().unwrap() {
+        voter["id"] = json!(voter["id"].as_u64().unwrap() + 100);
+    }
+    quorum["leader"] = quorum["voters"][0]["id"].clone();
+    assert_answer(&separate.to_string(), json!({}), Some(true), &expected);
     // The voters in this snapshot are its brokers, so only a dynamic value is lost.
     assert_eq!(advice(&[&snapshot], json!({})), [false; 2]);
     assert_eq!(advice(&[&snapshot.replace(STATIC, "DYNAMIC_BROKER_CONFIG")], json!({})), [true; 2]);

@@ -48,7 +48,7 @@ fn a_separate_controller_can_be_restarted_while_a_majority_is_left() {
         Some(true),
         "can be restarted",
     );
-    assert_answer(&text, json!({"restart": 10}), None, "10 is not in the input");
+    assert_answer(&text, json!({"restart": 10}), None, "node 10 has no replicas");
     let unobserved = topic("orders", 2, &["1,2,3/1,2,3"]);
     assert_answer(
         &unobserved,
@@ -217,9 +217,17 @@ fn compose_files_follow_their_images() {
 }
 
 #[test]
-fn two_states_of_a_partition_name_both_lines() {
+fn two_states_of_a_partition_name_both_lines_unless_one_is_later() {
     let text = case("before-after.txt");
-    assert_answer(&text, json!({}), None, "line 7: tickets-0 is in another state than on line 2;");
+    assert_answer(
+        &text,
+        json!({}),
+        Some(true),
+        "Under-replicated: tickets-0|Apparently down: broker 3",
+    );
+    let repeated =
+        topic("t", 1, &["1,2/1,2"]) + "Topic: t Partition: 0 Leader: 1 Replicas: 1,2 Isr: 1\n";
+    assert_answer(&repeated, json!({}), None, "line 3: t-0 is in another state than on line 2;");
     let (first, second) = text.split_once("$ docker stop node3\n").unwrap();
     assert!(
         answer(&[first, second], json!({}))

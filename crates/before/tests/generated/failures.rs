@@ -7,20 +7,26 @@ use super::case::Case;
 #[derive(Default)]
 pub(super) struct Failures {
     seeds: BTreeMap<String, Vec<usize>>,
-    first: Option<String>,
+    /// The first failure of each kind.
+    examples: Vec<String>,
 }
 
 impl Failures {
     pub(super) fn add(&mut self, case: &Case, problem: &str, details: &str) {
         let group = format!("{:?}, {:?}: {problem}", case.fault, case.question);
-        self.first.get_or_insert_with(|| format!("Seed {} ({group})\n{details}", case.seed));
+        if !self.seeds.contains_key(&group) {
+            self.examples.push(format!("Seed {} ({group})\n{details}", case.seed));
+        }
         self.seeds.entry(group).or_default().push(case.seed);
     }
 
     #[track_caller]
     pub(super) fn assert_none(&self) {
-        let Some(first) = &self.first else { return };
         let groups = self.seeds.iter().map(|(group, seeds)| format!("{group}: seeds {seeds:?}\n"));
-        panic!("{}\nGENERATED_SEEDS=7..8 runs only seed 7.\n\n{first}", String::from_iter(groups));
+        let (groups, examples) = (String::from_iter(groups), self.examples.join("\n"));
+        assert!(
+            groups.is_empty(),
+            "{groups}\nGENERATED_SEEDS=7..8 runs only seed 7.\n\n{examples}"
+        );
     }
 }

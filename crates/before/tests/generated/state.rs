@@ -88,7 +88,7 @@ impl State {
         let controller = match case.metadata {
             Metadata::Separate => Some(case.voters()[0]),
             Metadata::Combined(_) => {
-                cluster.active_controller().map(|voter| case.voters()[usize::from(voter.id.0)])
+                cluster.active_controller().map(|voter| case.voters()[usize::from(voter.id.0) - 1])
             }
             Metadata::ZooKeeper => running.map(|broker| cluster.node_ids().get(broker.id)),
         };

@@ -36,7 +36,7 @@ fn kinds_in(inventory: &Inventory) -> BTreeSet<Kind> {
             Kind::Release
         }
         ClusterFact::Feature(_) => Kind::Feature,
-        ClusterFact::Setting(..) => Kind::Setting,
+        ClusterFact::Setting(..) | ClusterFact::SettingsListed => Kind::Setting,
         ClusterFact::DefaultThrottle(..) => Kind::DefaultThrottle,
         ClusterFact::PlannedThrottle(..) => Kind::PlannedThrottle,
         ClusterFact::Volumes { .. } => Kind::Volumes,

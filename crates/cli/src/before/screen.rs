@@ -56,12 +56,13 @@ impl Paragraph {
     }
 
     fn command_lines(&self, width: usize) -> Vec<String> {
-        let indented = self
-            .command
-            .iter()
-            .map(|command| format!("{}{command}", " ".repeat(self.label.width())));
-        indented
-            .flat_map(|command| Vec::from_iter(wrap(&command, width).lines().map(String::from)))
+        let Some(command) = &self.command else { return Vec::new() };
+        let indent = " ".repeat(self.label.width());
+        let wrapped = wrap(&format!("{indent}  {command}"), width);
+        wrapped
+            .replacen(&format!("{indent}  "), &format!("{indent}$ "), 1)
+            .lines()
+            .map(String::from)
             .collect()
     }
 }
@@ -75,10 +76,11 @@ fn style_of(status: CheckStatus) -> Style {
     }
 }
 
-fn check_paragraph(check: &Check, label_width: usize, lang: Lang) -> Paragraph {
-    let (status, mut sentences) = (check.status.label(lang), check.evidence.clone());
-    let first = if sentences.is_empty() { String::new() } else { sentences.remove(0) };
-    sentences.insert(0, format!("{}: {first}", check.title));
+fn check_paragraph(check: &Check, passes: bool, label_width: usize, lang: Lang) -> Paragraph {
+    let (status, whole) =
+        (check.status.label(lang), format!("{}: {}", check.title, check.evidence.join(" ")));
+    let sentences =
+        whole.split_inclusive(". ").map(|sentence| sentence.trim_end().to_owned()).collect();
     Paragraph {
         label: format!("{}{status}  ", " ".repeat(label_width - status.width())),
         sentences,
@@ -86,9 +88,10 @@ fn check_paragraph(check: &Check, label_width: usize, lang: Lang) -> Paragraph {
         rows_by_round: match check.status {
             CheckStatus::Failed => [4, 6, ROWS],
             CheckStatus::Warning => [2, 3, 4],
-            CheckStatus::Passed | CheckStatus::NotChecked => [1, 2, 3],
+            CheckStatus::Passed | CheckStatus::NotChecked => [1, 2, 2],
         },
-        command: check.command.clone(),
+        // More input can only turn a yes into a no.
+        command: check.command.clone().filter(|_| passes),
         command_round: 2,
         ..Paragraph::default()
     }
@@ -102,9 +105,11 @@ fn paragraphs(report: &Report, has_details: bool, lang: Lang) -> Vec<Paragraph> 
         .map(|check| check.status)
         .max()
         .filter(|status| *status > CheckStatus::NotChecked);
-    let is_new = |sentence: &&String| {
-        report.checks.iter().all(|check| check.evidence.first() != Some(sentence))
+    let is_in_row = |check: &Check, sentence: &String| {
+        let shown = if check.status > CheckStatus::NotChecked { check.evidence.len() } else { 0 };
+        check.evidence[..shown].contains(sentence)
     };
+    let is_new = |sentence: &&String| !report.checks.iter().any(|check| is_in_row(check, sentence));
     let mut all = vec![
         Paragraph {
             is_spaced: has_details,
@@ -122,7 +127,10 @@ fn paragraphs(report: &Report, has_details: bool, lang: Lang) -> Vec<Paragraph> 
     let label_width =
         report.checks.iter().map(|check| check.status.label(lang).width()).max().unwrap_or(0);
     for (index, check) in report.checks.iter().enumerate() {
-        all.push(Paragraph { is_spaced: index == 0, ..check_paragraph(check, label_width, lang) });
+        all.push(Paragraph {
+            is_spaced: index == 0,
+            ..check_paragraph(check, report.passes, label_width, lang)
+        });
     }
     all.extend(report.next.iter().map(|next| Paragraph {
         is_spaced: true,

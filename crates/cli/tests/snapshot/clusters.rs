@@ -32,6 +32,7 @@ fn assert_restart(cluster: &Cluster, code: i32, expected: &str) {
     let config = file("request.timeout.ms=3000");
     let result = highwater(&[
         "before",
+        "--all",
         "--bootstrap-server",
         &cluster.address(1),
         "--command-config",
@@ -129,7 +130,8 @@ fn a_healthy_cluster_allows_a_restart() {
 fn a_reassignment_in_progress_is_reported() {
     for name in ["2.8-reassigning", "4.4-reassigning"] {
         let cluster = unchanged(name);
-        let (_, text, _) = highwater(&["before", "--bootstrap-server", &cluster.address(1)]);
+        let (_, text, _) =
+            highwater(&["before", "--bootstrap-server", &cluster.address(1), "--all"]);
         assert!(text.contains("Being reassigned: orders-0, orders-1."), "{name}: {text}");
         assert!(!text.contains("Broken now") && !text.contains("out of sync"), "{name}: {text}");
     }
@@ -341,8 +343,14 @@ fn an_observer_has_a_directory_id_and_a_static_voter_has_none() {
 #[test]
 fn a_nearly_full_disk_a_failed_directory_and_a_forgotten_throttle_are_named() {
     let cluster = unchanged("4.4-disks-and-throttle");
-    let (code, text, _) =
-        highwater(&["before", "--bootstrap-server", &cluster.address(1), "--restart", "2"]);
+    let (code, text, _) = highwater(&[
+        "before",
+        "--bootstrap-server",
+        &cluster.address(1),
+        "--restart",
+        "2",
+        "--all",
+    ]);
     for expected in [
         "disk1-broker3) is 97.0% full",
         "disk2-broker4 of broker 4 is offline",

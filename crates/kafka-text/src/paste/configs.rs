@@ -173,6 +173,7 @@ impl Reader {
             }
             ("broker", _) if matches!(name, "in the cluster" | "<default>" | "") => {
                 self.begin_broker_settings(None, false);
+                self.add_cluster(ClusterFact::SettingsListed);
                 Owner::Cluster
             }
             ("broker", _) => return Err(error(self.line, name, Wanted::Number("broker"))),

@@ -102,6 +102,8 @@ pub enum ClusterFact {
     Feature(Feature),
     /// The name and the value of a setting that every broker has.
     Setting(String, String),
+    /// The source lists every dynamic setting of the whole cluster.
+    SettingsListed,
     /// The rate of every broker that has none of its own.
     DefaultThrottle(Throttle, Rate),
     /// The rate in a command that does not name its brokers, such as `kafka-reassign-partitions.sh`.
@@ -152,7 +154,7 @@ pub enum BrokerFact {
     Growth(Vec<u64>),
     Volumes(Vec<Volume>),
     Setting(BrokerSetting),
-    /// The source lists every throttle rate that the broker has.
+    /// The source lists every dynamic setting of the broker, such as its throttle rates.
     SettingsListed,
     /// The value of `cordoned.log.dirs`: paths, or `*`.
     Cordoned(String),

@@ -142,7 +142,8 @@ impl Copies {
         if let Some((index, bytes)) =
             partial.filter(|(index, _)| transfer.directory.is_none_or(|named| named == *index))
         {
-            self.copied += bytes.min(transfer.bytes);
+            // A log of full size shows no progress.
+            self.copied += if bytes < transfer.bytes { bytes } else { 0 };
             (transfer.directory, transfer.bytes) =
                 (Some(index), transfer.bytes.saturating_sub(bytes));
         }

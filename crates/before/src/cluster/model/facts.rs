@@ -96,8 +96,8 @@ impl Model {
                 | ClusterFact::ConfiguredVersion(_)
                 | ClusterFact::Releases(_)
                 | ClusterFact::Feature(_) => {}
-                // The topics have inherited it.
-                ClusterFact::Setting(..) => {}
+                // `Inventory::settings` has combined these.
+                ClusterFact::Setting(..) | ClusterFact::SettingsListed => {}
                 // `find_outdated` has compared these with the description.
                 ClusterFact::Changed(..) | ClusterFact::Stopped(_) => {}
                 ClusterFact::Volumes { are_of_brokers, ref volumes } => {

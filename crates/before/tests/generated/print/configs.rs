@@ -68,8 +68,8 @@ pub(super) fn print(case: &Case, state: &State, topics: &[&Topic]) -> String {
             text += &entity("broker", &broker.id.to_string(), of_broker(case, broker.id));
         }
     }
+    text += "Default configs for brokers in the cluster are:\n";
     if let Some(throttle) = case.set_throttle.as_ref().filter(|throttle| throttle.is_default) {
-        text += "Default configs for brokers in the cluster are:\n";
         text += &lines(
             "DYNAMIC_DEFAULT_BROKER_CONFIG",
             vec![(rate_key(throttle.side), throttle.rate.to_string())],

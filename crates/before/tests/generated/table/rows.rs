@@ -124,8 +124,15 @@ impl Kind {
             Kind::Offline => cell(FailedDirectory, Same).in_sources(&[OfflineColumn], liveness),
             Kind::Offset => cell(UndescribedTopic, NoBetter)
                 .in_sources(&[Nothing], |case, _| case.gap = Some(Gap::TopicOnlyInOffsets)),
-            Kind::LeftIsr => cell(BrokerDown, NoBetter)
-                .in_sources(&[Nothing], |case, _| case.gap = Some(Gap::OneTopicDescribedAgain)),
+            Kind::LeftIsr => cell(BrokerDown, NoBetter).in_sources(&[Nothing], |case, _| {
+                let broker = case.topics[0]
+                    .replicas
+                    .iter()
+                    .find(|id| **id != case.subject)
+                    .expect("a replica");
+                (case.incident, case.gap) =
+                    (format!("stop {broker} crash\nwait 30s"), Some(Gap::OneTopicDescribedAgain));
+            }),
             Kind::Log => vec![cell(SmallDestination, SameVerdict).asking(Question::Replace)],
             Kind::Rates => vec![cell(HeavyWrites, Same).described_by(Format::TwoSnapshots)],
             Kind::TopicSettings => cell(HighMinimum, Same).in_formats(Format::TOOLS),
@@ -173,7 +180,9 @@ impl Kind {
                 cell(VoterDown, Same).in_sources(&[QuorumTable], quorum),
                 cell(TwoVoters, Same).in_sources(&[QuorumTable, QuorumStatus], quorum),
                 cell(VoterNotFencedYet, NoBetter).in_sources(&[QuorumTable, QuorumStatus], quorum),
-                cell(BrokerNotFencedYet, SameVerdict).in_sources(&[QuorumTable], quorum),
+                // A snapshot also fails to connect to the silent broker, and so knows that it is down.
+                cell(BrokerNotFencedYet, NoBetter).in_sources(&[QuorumTable], quorum),
+                cell(BrokerNotFencedYet, SameVerdict).in_sources(&[ApiVersions], liveness),
             ]
             .concat(),
             Kind::QuorumFailed => {

@@ -15,7 +15,6 @@ enum Subject<'a> {
     Status,
     Reachability,
     LeftIsr,
-    Rack,
     Cordon,
     Controller,
     Mode(MetadataMode),
@@ -36,6 +35,7 @@ impl ClusterFact {
             ClusterFact::Version(_) => Subject::Version,
             ClusterFact::Feature(feature) => Subject::Feature(discriminant(feature)),
             ClusterFact::Setting(name, _) => Subject::Setting(name, None),
+            ClusterFact::SettingsListed => Subject::SettingsListed,
             ClusterFact::PlannedThrottle(throttle, _) => Subject::PlannedThrottle(*throttle),
             // Their readers decide what a later output covers.
             ClusterFact::AnsweringBrokers(_)
@@ -64,12 +64,13 @@ impl BrokerFact {
             // The metadata has a crashed broker running until the broker is fenced.
             BrokerFact::Unreachable => Subject::Reachability,
             BrokerFact::LeftIsr => Subject::LeftIsr,
-            BrokerFact::Rack(_) => Subject::Rack,
             BrokerFact::Cordoned(_) => Subject::Cordon,
             BrokerFact::Setting(setting) => Subject::Setting(&setting.name, Some(setting.listing)),
             BrokerFact::SettingsListed => Subject::SettingsListed,
             // Their readers decide what a later output covers.
             BrokerFact::Directories(_) | BrokerFact::Throttle(..) => return None,
+            // A rack hardly ever changes, so two racks more likely come from two clusters.
+            BrokerFact::Rack(_) => return None,
             // Only snapshots and definitions state these.
             BrokerFact::Growth(_) | BrokerFact::Volumes(_) => return None,
         })

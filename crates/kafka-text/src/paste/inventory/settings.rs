@@ -89,7 +89,11 @@ impl Inventory {
                 settings.by_node.insert((None, name.clone(), value.clone()));
             }
         }
+        let lists_defaults =
+            self.cluster.iter().any(|entry| entry.fact == ClusterFact::SettingsListed);
         for (&id, entries) in &self.brokers {
+            let lists_dynamic = lists_defaults
+                && entries.iter().any(|entry| entry.fact == BrokerFact::SettingsListed);
             for entry in entries {
                 let BrokerFact::Setting(BrokerSetting { name, value, listing, is_dynamic }) =
                     &entry.fact
@@ -99,6 +103,8 @@ impl Inventory {
                 let values = match listing {
                     Listing::All => &mut settings.defaults,
                     Listing::File if !is_in_effect(id, name) => continue,
+                    // No dynamic setting that overrides the file can be unknown.
+                    Listing::File if lists_dynamic => &mut settings.defaults,
                     Listing::Dynamic | Listing::File => &mut settings.overrides,
                 };
                 values.insert((name.clone(), value.clone()));
