@@ -73,11 +73,14 @@ pub(crate) struct Play<'s> {
     pub(crate) shape: &'s Shape,
     injector: FaultInjector,
     steps: Option<Vec<Step>>,
+    /// Whether no command has been submitted since the cluster last settled.
+    is_settled: bool,
 }
 
 impl<'s> Play<'s> {
     /// Submits a command, unless the cluster is already in that state. Returns the controller's error.
     fn run(&mut self, command: Command) -> Option<ErrorCode> {
+        self.is_settled = false;
         let applies = self.steps.is_some() && self.injector.cluster.check(&command).is_ok();
         let error = self.injector.submit(&command).into_iter().find_map(|event| match event.fact {
             Fact::RequestRefused { error, .. } => Some(error),
@@ -90,6 +93,9 @@ impl<'s> Play<'s> {
     }
 
     fn settle(&mut self) {
+        if std::mem::replace(&mut self.is_settled, true) {
+            return;
+        }
         self.injector.settle();
         if let Some(steps) =
             self.steps.as_mut().filter(|steps| matches!(steps.last(), Some(Step::Run(_))))

@@ -289,14 +289,13 @@ fn an_error_names_the_file_that_has_it() {
 #[test]
 fn the_manual_shows_the_current_output() {
     let described = format!("{CASES}/bom.txt");
-    let told = text(&highwater(&[
-        "before",
-        "--describe",
-        &described,
-        "--kafka=3.9",
-        "--racks=1=a,2=b,3=c",
-    ]));
-    let manual = include_str!("../../../docs/before.md");
-    let example = manual.split("```").find_map(|block| block.strip_prefix("text\n")).unwrap();
-    assert!(example.split("…\n").all(|part| told.contains(part)), "{told}");
+    for (manual, lang) in [
+        (include_str!("../../../docs/before.md"), "en"),
+        (include_str!("../../../docs/ko/before.md"), "ko"),
+    ] {
+        let output =
+            highwater(&["before", "restart", "2", &described, "--kafka=3.9", "--lang", lang]);
+        let example = manual.split("```").find_map(|block| block.strip_prefix("text\n")).unwrap();
+        assert_eq!(example, String::from_utf8_lossy(&output.stdout));
+    }
 }

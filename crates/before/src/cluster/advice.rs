@@ -2,6 +2,8 @@
 
 use std::collections::{BTreeSet, HashMap};
 
+use highwater_protocol::sorting::SharedSort;
+
 use super::groups::Group;
 use super::model::{Coverage, Model};
 use super::placement::Placer;
@@ -175,9 +177,13 @@ impl<'a> Adviser<'a> {
         if self.model.topics[index].coverage != Coverage::Whole {
             return Readiness::Incomplete;
         }
-        let Ok(instances) = self.simulator.instances(self.model, index, targets, setting) else {
+        let Ok(mut instances) = self.simulator.instances(self.model, index, targets, setting)
+        else {
             return Readiness::Risky(Risk::Unknown);
         };
+        // One partition with a risk decides, and a small ISR is the most likely to have one.
+        instances
+            .sort_shared_by_key(|instance| self.simulator.cases[instance.case].layout.isr.len());
         let risk = instances.iter().find_map(|instance| {
             self.simulator
                 .impacts(instance.case, Query::Change)

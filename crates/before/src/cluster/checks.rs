@@ -220,8 +220,20 @@ impl Analysis {
         };
         let is_unreachable =
             self.stopped_broker().is_some_and(|id| model.unreachable().contains(&id));
-        let is_doubted = self.is_doubted(CheckName::Input) || !model.contradictions.is_empty();
-        status(is_incomplete || model.has_gap() || is_unreachable || is_doubted, model.is_whole())
+        let mut doubts = model.doubts.iter().filter(|doubt| check_of(doubt) == CheckName::Input);
+        let is_doubted =
+            doubts.any(|doubt| !self.is_beside_plan(doubt)) || !model.contradictions.is_empty();
+        status(
+            is_incomplete || model.is_cut_short() || is_unreachable || is_doubted,
+            model.is_whole(),
+        )
+    }
+
+    /// Whether a doubt only concerns topics that the plan does not move.
+    fn is_beside_plan(&self, doubt: &Doubt) -> bool {
+        let (Doubt::Undescribed(names), Some(change)) = (doubt, &self.change) else { return false };
+        !change.targets.is_empty()
+            && change.targets.keys().all(|topic| !names.contains(&self.model.topics[*topic].name))
     }
 
     fn check_replicas(&self) -> CheckStatus {

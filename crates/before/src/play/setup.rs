@@ -109,7 +109,7 @@ impl<'s> Play<'s> {
         }
         let cluster = Cluster::deploy(shape.config(), deployment(shape.rules.kafka).into()).ok()?;
         let injector: FaultInjector = FaultInjector::new(cluster, MAX_STEPS, Cluster::is_quiet);
-        let mut play = Play { shape, injector, steps };
+        let mut play = Play { shape, injector, steps, is_settled: false };
         let (complete, former) = (layout.complete(), shape.former_replicas());
         let original = layout.replicas.minus(layout.adding).union(layout.isr);
         if let Some(first) = layout.first {
@@ -191,6 +191,7 @@ impl<'s> Play<'s> {
             recovery: None,
         };
         self.injector.cluster.write_change(partition, change, &mut Vec::new());
+        self.is_settled = false;
         self.settle();
     }
 }

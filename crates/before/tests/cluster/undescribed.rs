@@ -48,12 +48,21 @@ fn inputs(name: &str, number: u32) -> [String; 3] {
 }
 
 #[test]
-fn no_check_passes_beside_an_undescribed_partition() {
+fn only_a_plan_for_another_topic_passes_beside_an_undescribed_partition() {
     for (name, number) in [("audit", 0), ("orders", 1)] {
         let expected = format!("names partitions of {name}|!adds no risk|!The copy fits|!ACL");
         for text in inputs(name, number) {
             for options in checks() {
-                assert_answer(&text, options, Some(false), &expected);
+                if name == "audit" && options.get("plan").is_some() {
+                    assert_answer(
+                        &text,
+                        options,
+                        Some(true),
+                        "[not checked] Input|names partitions of audit",
+                    );
+                } else {
+                    assert_answer(&text, options, Some(false), &expected);
+                }
             }
         }
     }
