@@ -2,7 +2,7 @@
 
 use std::borrow::Cow;
 
-use crate::prefix::from_docker_json;
+use crate::prefix::from_json;
 
 /// Each of these stands for white space, or for nothing.
 const BLANKS: [&str; 12] = [
@@ -24,7 +24,7 @@ const BLANKS: [&str; 12] = [
 const ESCAPES: [&str; 7] = ["^[", "ESC", "\\033", "\\u001b", "←", "␛", "\u{fffd}"];
 
 /// A line without visible control characters and colour codes, HTML spacing, and Markdown's bold.
-/// A line of Docker's JSON log files loses its JSON.
+/// A line that Docker or stern has wrapped in JSON loses that JSON.
 #[must_use]
 pub fn strip_markup(line: &str) -> Cow<'_, str> {
     if crate::all_bytes(line, |byte| {
@@ -32,7 +32,7 @@ pub fn strip_markup(line: &str) -> Cow<'_, str> {
     }) {
         return line.into();
     }
-    let mut line = from_docker_json(line).map_or_else(|| strip_visible_colours(line), Cow::from);
+    let mut line = from_json(line).map_or_else(|| strip_visible_colours(line), Cow::from);
     for blank in BLANKS {
         if line.contains(blank) {
             line = line.replace(blank, " ").into();

@@ -9,7 +9,7 @@ use crate::{clean, is_log};
 pub struct Prefixed<'a> {
     /// The service, pod, host or file that the line came from. Empty if no prefix names one.
     pub source: &'a str,
-    /// When the container runtime received the line, as in RFC 3339.
+    /// When the container runtime or the journal received the line, as in RFC 3339 or as `2026-12-28 10:00:00 UTC`.
     pub time: Option<&'a str>,
     /// The line without its prefixes.
     pub text: &'a str,
@@ -29,9 +29,12 @@ pub fn split(mut line: &str) -> Prefixed<'_> {
         line = rest;
     }
     let mut parts = Prefixed { source: "", time: None, text: line };
+    if let Some(found) = journal(line) {
+        return found;
+    }
     // Docker Compose prints the time before or after the service, depending on its version.
     parts.take_time();
-    let readers = [journal, compose, kubectl, stern];
+    let readers = [compose, kubectl, stern];
     if let Some(found) = readers.iter().find_map(|read| read(parts.text)) {
         (parts.source, parts.text) = found;
         parts.take_time();
@@ -50,18 +53,51 @@ impl Prefixed<'_> {
     }
 }
 
-/// Rewrites a line of Docker's `json-file` driver as a line of a CRI log file, which needs no unescaping.
-pub(crate) fn from_docker_json(line: &str) -> Option<String> {
+/// Rewrites a line that Docker or stern has wrapped in JSON as a line with a prefix, which needs no unescaping.
+pub(crate) fn from_json(line: &str) -> Option<String> {
+    let key = line.trim_start().strip_prefix("{\"")?.split('"').next()?;
+    let (prefix, message) = match key {
+        "log" => docker_json(line)?,
+        "message" | "namespace" | "pod" => stern_json(line)?,
+        _ => return None,
+    };
+    let message = clean(message.trim_end());
+    let end = if line.ends_with('\n') { "\n" } else { "" };
+    (!message.contains('\n')).then(|| format!("{prefix}{message}{end}"))
+}
+
+/// The prefix of a CRI log file and the message, from a line of Docker's `json-file` driver.
+fn docker_json(line: &str) -> Option<(String, String)> {
     #[derive(Deserialize)]
     struct Record<'a> {
         log: String,
         time: &'a str,
     }
-    line.trim_start().strip_prefix("{\"log\":")?;
     let Record { log, time } = serde_json::from_str(line).ok()?;
-    let message = clean(log.trim_end());
-    let end = if line.ends_with('\n') { "\n" } else { "" };
-    (!message.contains('\n')).then(|| format!("{time} stdout F {message}{end}"))
+    Some((format!("{time} stdout F "), log))
+}
+
+/// The prefix of `kubectl logs` and the message, from a line of `stern -o json` or `stern -o extjson`.
+fn stern_json(line: &str) -> Option<(String, String)> {
+    #[derive(Deserialize)]
+    struct Record<'a> {
+        message: String,
+        #[serde(default)]
+        timestamp: &'a str,
+        #[serde(default)]
+        namespace: &'a str,
+        #[serde(alias = "podName")]
+        pod: &'a str,
+        #[serde(alias = "containerName")]
+        container: &'a str,
+    }
+    let Record { message, timestamp, namespace, pod, container } =
+        serde_json::from_str(line).ok()?;
+    let mut prefix = format!("[pod/{pod}.{namespace}/{container}] ");
+    if starts_with_date(timestamp) {
+        prefix.extend([timestamp, " "]);
+    }
+    Some((prefix, message))
 }
 
 /// `2026-12-28…`
@@ -77,7 +113,7 @@ fn starts_message(text: &str) -> bool {
 /// Whether a text is part of an exception or of a list of settings, which a logger prints without a time.
 fn continues_message(text: &str) -> bool {
     let class = text.split([' ', ':', '\n']).next().unwrap_or_default();
-    let is_word = |rest: &str| rest.starts_with(|c: char| c.is_alphabetic() || ".\t".contains(c));
+    let is_word = |rest: &str| rest.starts_with(|c: char| c.is_alphanumeric() || ".\t".contains(c));
     text.strip_prefix('\t').is_some_and(is_word)
         || ["Caused by: ", " (kafka.", " (org.apache."].iter().any(|start| text.starts_with(start))
         || class.contains('.') && (class.ends_with("Exception") || class.ends_with("Error"))
@@ -99,9 +135,10 @@ fn container_time(line: &str) -> Option<(&str, &str)> {
     (has_nanoseconds || starts_message(rest) || continues_message(rest)).then_some((time, rest))
 }
 
-/// `kafka-1  | …`
+/// `kafka-1  | …`, or `kafka.1.x7c1qk2v9m3d@node-1    | …` from `docker service logs`.
 fn compose(line: &str) -> Option<(&str, &str)> {
-    let end = line.find(|c: char| !c.is_ascii_alphanumeric() && !"-_.".contains(c))?;
+    let end =
+        line.find(|c: char| !c.is_ascii_alphanumeric() && !matches!(c, '-' | '_' | '.' | '@'))?;
     Some((&line[..end], line[end..].trim_start().strip_prefix('|')?))
 }
 
@@ -117,8 +154,8 @@ fn stern(line: &str) -> Option<(&str, &str)> {
         Some((&text[..end], text[end..].strip_prefix(' ').filter(|_| end > 0)?))
     }
     [line, name(line)?.1].into_iter().find_map(|start| {
-        let (pod, rest) = name(start)?;
-        let (container, rest) = name(rest)?;
+        let (_pod, rest) = name(start)?;
+        let (_container, rest) = name(rest)?;
         let source = &line[..line.len() - rest.len() - 1];
         // The time of `--timestamps=short` has neither a year nor a zone.
         let rest = match rest.as_bytes() {
@@ -127,7 +164,7 @@ fn stern(line: &str) -> Option<(&str, &str)> {
         };
         let is_logged =
             starts_message(rest) || continues_message(rest) || container_time(rest).is_some();
-        (is_logged && (pod.contains('-') || pod == container)).then_some((source, rest))
+        is_logged.then_some((source, rest))
     })
 }
 
@@ -139,14 +176,42 @@ fn grep(line: &str) -> Option<(&str, &str)> {
     Some((without_number.trim_end_matches([':', '-']), rest))
 }
 
-/// `Dec 28 10:00:00 host kafka-server-start.sh[12]: [2026-12-28 …`
-fn journal(line: &str) -> Option<(&str, &str)> {
-    if !matches!(line.as_bytes(), [_, _, _, b' ', _, _, b' ', _, _, b':', _, _, b':', ..]) {
-        return None;
+/// `Dec 28 10:00:00 host kafka-server-start.sh[12]: [2026-12-28 …`, with or without the host.
+fn journal(line: &str) -> Option<Prefixed<'_>> {
+    /// `journalctl` replaces a tab with these spaces.
+    const TAB: &str = "        ";
+    let (time, rest) = journal_time(line)?;
+    let (first, after_first) = rest.split_once(' ')?;
+    let (source, rest) = if first.ends_with("]:") { ("", rest) } else { (first, after_first) };
+    let (program, text) = rest.split_once(' ').filter(|(program, _)| program.ends_with("]:"))?;
+    let is_logged = text.starts_with('[')
+        || text.starts_with(TAB)
+        || starts_message(text)
+        || continues_message(text)
+        || program.starts_with("kafka-server-st");
+    is_logged.then_some(Prefixed { source, time, text })
+}
+
+/// The time in a `short` output mode of `journalctl`, if that time has a year, and the rest of the line.
+fn journal_time(line: &str) -> Option<(Option<&str>, &str)> {
+    let split_after = |start: usize| {
+        let end = start + line.get(start..)?.find(' ')?;
+        Some((&line[..end], &line[end + 1..]))
+    };
+    match line.as_bytes() {
+        // `short` and `short-precise`: `Dec 28 10:00:00`
+        [_, _, _, b' ', _, _, b' ', _, _, b':', _, _, b':', ..] => {
+            Some((None, split_after("Dec 28 ".len())?.1))
+        }
+        // `short-iso` and `short-iso-precise`: `2026-12-28T10:00:00+09:00`
+        [b'2', _, _, _, b'-', _, _, b'-', _, _, b'T', ..] => {
+            split_after(0).map(|(time, rest)| (Some(time), rest))
+        }
+        // `short-full` and `with-unit`: `Mon 2026-12-28 10:00:00 UTC`
+        [b'A'..=b'Z', _, _, b' ', b'2', _, _, _, b'-', _, _, b'-', _, _, b' ', ..] => {
+            let (time, rest) = split_after("Mon 2026-12-28 10:00:00 ".len())?;
+            Some((Some(&time["Mon ".len()..]), rest))
+        }
+        _ => None,
     }
-    let (prefix, rest) = line.split_once("]: ")?;
-    let is_kafka = rest.starts_with('[') || prefix.contains(" kafka-server-st");
-    let mut words = prefix.split_whitespace();
-    let host = words.nth(3)?;
-    (words.count() == 1 && is_kafka).then_some((host, rest))
 }

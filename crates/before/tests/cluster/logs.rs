@@ -160,6 +160,29 @@ fn common_messages_of_servers_are_explained() {
     }
 }
 
+/// The first line was recorded on Kafka 3.9.0.
+#[test]
+fn a_zookeeper_controller_reports_a_broker_that_it_can_not_reach() {
+    let broker = "broker 127.0.0.1:29092 (id: 2 rack: null)";
+    for message in [
+        format!("Controller 1's connection to {broker} was unsuccessful"),
+        format!(
+            "Controller 1 epoch 1 fails to send request (type=StopReplicaRequest) to {broker}. Reconnecting to broker."
+        ),
+    ] {
+        let log = format!(
+            "[2026-12-28 10:30:00,000] WARN [RequestSendThread controllerId=1] {message} (kafka.controller.RequestSendThread)\n\
+             java.io.IOException: Connection to 127.0.0.1:29092 (id: 2 rack: null) failed.\n"
+        );
+        assert_answer(
+            &log,
+            json!({}),
+            None,
+            "[broker 1] A connection to node 2|not recognized: 0 of",
+        );
+    }
+}
+
 #[test]
 fn an_election_is_not_unclean_just_because_it_is_logged_so() {
     let (clean, unclean) =

@@ -190,6 +190,6 @@ pub(super) const ERRORS: &[(&[&str], Reading)] = &[
     ),
 ];
 
-fn connection_failed(groups: &Groups<'_>) -> Message {
+pub(super) fn connection_failed(groups: &Groups<'_>) -> Message {
     Message::ConnectionFailed { node: groups.has("a").then(|| groups.list("a")) }
 }

@@ -72,7 +72,9 @@ static PATTERNS: LazyLock<Patterns> = LazyLock::new(|| {
 });
 
 static BROKER: LazyLock<Regex> = LazyLock::new(|| {
-    compile(r"(?:broker=|Broker(?:LifecycleManager|Server)? id=|replicaId=|\] on broker )(\d+)")
+    compile(
+        r"(?:broker=|Broker(?:LifecycleManager|Server)? id=|replicaId=|Thread controllerId=|\] on broker )(\d+)",
+    )
 });
 
 /// As Kafka, aiokafka and librdkafka name a partition, each after words that it needs.

@@ -1,6 +1,7 @@
 //! The messages of brokers and controllers from Kafka 0.10.2 to 4.x, and of Strimzi's operator.
 
 use super::Message;
+use super::clients::connection_failed;
 use super::patterns::{Groups, Row};
 
 /// As `epoch 3`, `epoch Some(3)` or `epoch OptionalInt[3]`.
@@ -129,6 +130,13 @@ pub(super) const ROWS: &[Row] = &[
     ("There's potential data loss", r"is alive for {P}", unclean),
     ("Failed to elect leader for", r"partition {P} under strategy Offline", |_| Message::NoLeader),
     ("No broker in ISR for", r"partition {P} is alive", |_| Message::NoLeader),
+    // `RequestSendThread`. A request can be so long that the broker's id is not read.
+    ("was unsuccessful", r"'s connection to broker (?:\S+ \(id: (?<a>\d+))?", connection_failed),
+    (
+        "fails to send request",
+        r"Controller \d+ epoch \d+ fails(?:.* to broker \S+ \(id: (?<a>\d+))?",
+        connection_failed,
+    ),
     // `LeaderState` and `BrokerLifecycleManager`
     ("Did not receive fetch request from the majority", "", |_| Message::NoMajority),
     ("Unable to send a heartbeat because", "", |_| Message::HeartbeatTimedOut),
