@@ -1,6 +1,8 @@
 //! Times `highwater before` on large clusters, beside an older binary if one is given.
 //!
 //! `cargo bench -p highwater-cli --bench before -- ABSOLUTE_PATH_OF_OLD_BINARY`
+//!
+//! With `--logs`, only the logs are timed.
 #![allow(clippy::print_stdout, clippy::float_arithmetic)]
 
 use std::path::{Path, PathBuf};
@@ -80,6 +82,50 @@ fn log(bytes: usize) -> io::Result<String> {
         text.extend([lines[rng.usize(..lines.len())], "\n"]);
     }
     Ok(text)
+}
+
+/// A time on the day of `healthy.json`. The first million steps are older than that snapshot.
+fn clock(step: usize) -> String {
+    let (seconds, millis) = (step * 30 / 1_000, step * 30 % 1_000);
+    format!("{:02}:{:02}:{:02},{millis:03}", seconds / 3_600, seconds / 60 % 60, seconds % 60)
+}
+
+/// Three brokers as `docker compose logs -t` prints them. One message in ten is from a start or a fault, with its settings or its stack trace.
+fn container_log(bytes: usize) -> io::Result<String> {
+    let read = |name: &str| fs::read_to_string(format!("{LOGS}/{name}.log"));
+    let events = ["4.4/start", "3.9-zookeeper/start", "4.4/disk", "peer-shut-down", "shutdown"];
+    let texts = [read("routine")?, events.into_iter().map(read).collect::<io::Result<_>>()?];
+    let [routine, events] = texts.each_ref().map(|text| {
+        let messages = text.split("\n[20").filter_map(|message| message.split_once("] "));
+        Vec::from_iter(messages.map(|(_, after_time)| after_time))
+    });
+    let (mut rng, mut text, mut step) = (Rng::with_seed(7), String::new(), 0);
+    while text.len() < bytes {
+        let messages = if rng.usize(..10) == 0 { &events } else { &routine };
+        let (time, broker) = (clock(step), rng.usize(1..=3));
+        let prefix = format!("kafka-{broker}  | 2026-12-28T{}000000Z ", time.replace(',', "."));
+        let message = format!("[2026-12-28 {time}] {}", messages[rng.usize(..messages.len())]);
+        text.extend(message.lines().flat_map(|line| [&prefix, line, "\n"]));
+        step += 1;
+    }
+    Ok(text)
+}
+
+/// An application's log, in which Highwater knows no message.
+fn unknown_log(bytes: usize) -> String {
+    const MESSAGES: [&str; 4] = [
+        "INFO [http-nio-8080-exec-4] c.e.shop.OrderController - Accepted order {} from the web shop",
+        "INFO [scheduler-1] c.e.shop.Invoices - Sent invoice {} to the customer (attempt 1 of 3)",
+        "WARN [http-nio-8080-exec-9] c.e.shop.Stock - The query for article {} took 812 ms",
+        "ERROR [payment-2] c.e.shop.Payments - The provider declined payment {}: limit exceeded",
+    ];
+    let (mut rng, mut text, mut step) = (Rng::with_seed(7), String::new(), 0);
+    while text.len() < bytes {
+        let message = MESSAGES[rng.usize(..MESSAGES.len())].replace("{}", &rng.u32(..).to_string());
+        text += &format!("2026-12-28 {} {message}\n", clock(step));
+        step += 1;
+    }
+    text
 }
 
 /// A snapshot of three healthy brokers with sizes and offsets, at a minute of one hour.
@@ -194,7 +240,10 @@ fn main() -> io::Result<()> {
     let last_copy = save("last-copy.txt", &last_copy)?;
     let letters = save("letters.txt", &"a\n".repeat(60 << 20))?;
 
-    let log = save("server.log", &log(120 << 20)?)?;
+    let log = save("server.log", &log(100 << 20)?)?;
+    let containers = save("containers.log", &container_log(100 << 20)?)?;
+    let unknown = save("unknown.log", &unknown_log(108_000_000))?;
+    let [healthy, topics] = ["healthy.json", "healthy.txt"].map(|name| Path::new(LOGS).join(name));
     let earlier = save("earlier.json", &snapshot(200_000, 20)?)?;
     let later = save("later.json", &snapshot(200_000, 25)?)?;
     let current = env!("CARGO_BIN_EXE_highwater");
@@ -205,19 +254,31 @@ fn main() -> io::Result<()> {
     };
     let mut json = Case::new("200,000 partitions, --json", current, &large);
     json.command.arg("--json");
-    let cases = [
+    let mut cases = vec![
         Case::new("20,000 partitions", current, &small),
         Case::new("200,000 partitions", current, &large),
         json,
         Case::new("31 replicas", current, &wide),
         Case::new("31 replicas, ISR of one", current, &last_copy),
         Case::new("31 replicas, offline", current, &offline),
-        with_two("120 MiB of log", &log, &Path::new(LOGS).join("healthy.json")),
         with_two("two snapshots of 200,000", &earlier, &later),
         Case { exit_code: 2, ..Case::new("120 MiB of short lines", current, &letters) },
     ];
+    let has_only_logs = env::args().any(|argument| argument == "--logs");
+    if has_only_logs {
+        cases.clear();
+    }
+    cases.extend([
+        Case::new("broker's log", current, &log),
+        with_two("broker's log, snapshot", &log, &healthy),
+        with_two("broker's log, topics", &log, &topics),
+        with_two("containers' log, snapshot", &containers, &healthy),
+        with_two("unknown log, snapshot", &unknown, &healthy),
+        with_two("unknown log, topics", &unknown, &topics),
+    ]);
     let old = env::args().skip(1).find(|argument| !argument.starts_with("--"));
-    let mut pairs = cases.map(|case| (old.as_ref().map(|old| case.with_binary(old)), case));
+    let with_old = |case: Case| (old.as_ref().map(|old| case.with_binary(old)), case);
+    let mut pairs = Vec::from_iter(cases.into_iter().map(with_old));
     // The cases alternate, so that a slow period of the machine affects them all.
     for _ in 0..5 {
         for (old, case) in &mut pairs {
@@ -235,10 +296,11 @@ fn main() -> io::Result<()> {
         }
         println!();
     }
-    let [(_, small), (_, large), ..] = &pairs;
-    println!(
-        "ten times the partitions take {:.1} times as long",
-        large.median().div_duration_f64(small.median())
-    );
+    if !has_only_logs && let [(_, small), (_, large), ..] = &pairs[..] {
+        println!(
+            "ten times the partitions take {:.1} times as long",
+            large.median().div_duration_f64(small.median())
+        );
+    }
     Ok(())
 }
