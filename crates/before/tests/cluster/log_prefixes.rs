@@ -38,8 +38,20 @@ fn with_times(hour: u8, log: &str) -> Vec<String> {
         format!("[pod/kafka-1/kafka] {utc} "),
         format!("kafka-1 kafka {seoul} "),
         format!("prod kafka-1 kafka {utc} "),
+        format!("broker0 kafka {utc} "),
+        format!("{utc} kafka.1.x7c1qk2v9m3d@node-1    | "),
+        format!("{} k1 kafka[12]: ", seoul.replace(".100482113", "")),
+        format!("{} java[12]: ", seoul.replace("113+09:", "+09")),
+        format!("Mon 2026-12-28 {hour:02}:27:00 UTC k1 kafka.service[12]: "),
     ];
-    prefixes.iter().map(|prefix| prefixed(prefix, log)).chain([docker_json.collect()]).collect()
+    let stern_json = |line: &str| {
+        let message = json!(line);
+        format!(
+            r#"{{"message":{message},"timestamp":"{seoul}","nodeName":"n1","namespace":"prod","podName":"kafka-1","containerName":"kafka","labels":{{"a":"b"}}}}"#
+        ) + "\n"
+    };
+    let in_json = [docker_json.collect(), log.lines().map(stern_json).collect()];
+    prefixes.iter().map(|prefix| prefixed(prefix, log)).chain(in_json).collect()
 }
 
 #[test]
@@ -71,7 +83,9 @@ fn routine_lines_stay_routine_behind_a_prefix() {
 
 #[test]
 fn stern_needs_no_timestamps() {
-    for prefix in ["kafka-1 kafka ", "prod kafka-1 kafka ", "kafka-1 kafka 12-26 08:25:00 "] {
+    for prefix in
+        ["kafka-1 kafka ", "broker0 kafka ", "prod kafka-1 kafka ", "kafka-1 kafka 12-26 08:25:00 "]
+    {
         for (day, is_old) in [(26, true), (29, false)] {
             let log = prefixed(prefix, &format!("[2026-12-{day} 08:25:00,100] {TRACE}"));
             assert_eq!(passes(&[&format!("+ kafka-1 › kafka\n{log}")]), is_old, "{log}");
@@ -79,6 +93,36 @@ fn stern_needs_no_timestamps() {
     }
     assert!(!passes(&["- kafka-1 › kafka"]));
     assert!(!passes(&["kafka-3 down 2026-12-20 10:00:00"]));
+}
+
+#[test]
+fn the_end_of_sterns_output_is_no_stop() {
+    let [begin, end] = ["+", "-"].map(|sign| format!("{sign} kafka-1 › kafka\n"));
+    let lines = prefixed("kafka-1 kafka ", IN_UTC);
+    for (log, is_end) in [
+        (format!("{begin}{lines}{end}"), true),
+        (format!("{begin}{end}"), true),
+        (format!("$ stern kafka-1 --no-follow | tail\n{lines}{end}"), true),
+        (format!("$ stern kafka-1 --since 1h\n{begin}{lines}{end}"), false),
+        (format!("+ kafka-2 › kafka\n{begin}{lines}{end}"), false),
+        (format!("{begin}{lines}{end}{begin}{end}"), false),
+    ] {
+        assert_eq!(passes(&[&log]), is_end, "{log}");
+    }
+}
+
+#[test]
+fn the_headings_of_compose_and_the_journal_pass() {
+    for (heading, is_known) in [
+        ("Attaching to kafka-1, kafka-2", true),
+        (
+            "-- Logs begin at Mon 2026-12-21 08:00:00 UTC, end at Mon 2026-12-28 10:24:00 UTC. --",
+            true,
+        ),
+        ("Attaching to kafka-1 was refused", false),
+    ] {
+        assert_eq!(passes(&[&format!("{heading}\n{IN_UTC}")]), is_known, "{heading}");
+    }
 }
 
 #[test]

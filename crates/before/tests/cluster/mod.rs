@@ -12,6 +12,7 @@ mod finalized;
 mod formats;
 mod log_ages;
 mod log_prefixes;
+mod log_tails;
 mod logs;
 mod metadata_logs;
 mod pastes;

@@ -21,6 +21,13 @@ pub(super) fn is_exception(line: &str) -> bool {
     !is_prompt(line) && line.split_whitespace().enumerate().any(is_class)
 }
 
+/// Whether a line is the first of a stack trace, or of one of its causes.
+pub(super) fn begins_with_exception(line: &str) -> bool {
+    let class = line.trim_start_matches("Caused by: ").trim_start_matches("Suppressed: ");
+    let class = class.split(' ').next().unwrap_or_default();
+    class.contains(['.', ':']) && is_exception(class)
+}
+
 /// Log4j 2 and Logback add the jar in brackets.
 pub(super) fn is_stack_frame(line: &str) -> bool {
     line.starts_with("at ") && line.contains('(') && line.ends_with([')', ']'])

@@ -2,9 +2,11 @@
 
 use highwater_input::{is_fence, is_log, is_prompt};
 
+use super::blocks::is_name;
 use super::routine::{has_kafka_logger, has_warning, suggests_fault};
+use super::tool_messages;
 
-/// How the messages of the JVM, shells, `ssh`, `kubectl`, Docker and Kafka's tools begin.
+/// How the messages of the JVM, shells, `ssh`, `kubectl`, Docker, `journalctl` and Kafka's tools begin.
 const NOISE_STARTS: &[&str] = &[
     "SLF4J",
     "log4j:WARN",
@@ -20,13 +22,6 @@ const NOISE_STARTS: &[&str] = &[
     "WARNING: Use --illegal-access",
     "WARNING: All illegal access",
     "WARNING: Due to limitations in metric names",
-    "Warning: --zookeeper is deprecated",
-    "Use --bootstrap-server instead",
-    "Created topic ",
-    "No partition reassignments found",
-    "Current partition replica assignment",
-    "Proposed partition reassignment configuration",
-    "Completed updating ",
     "Warning: Permanently added",
     "Last login: ",
     "egrep: warning: egrep is obsolescent",
@@ -37,6 +32,8 @@ const NOISE_STARTS: &[&str] = &[
     "What's next",
     "Try Docker Debug",
     "Learn more at https://docs.docker.com",
+    "-- Logs begin at ",
+    "-- Journal begins at ",
     "Welcome to ZooKeeper",
     "JLine support is",
     "WATCHER::",
@@ -64,8 +61,8 @@ pub(super) fn is_noise(line: &str) -> bool {
             | ["Connecting", "to", _]
             | ["Connection", "to", _, "closed."]
             | ["==>", _, "<=="]
-// stern begins to follow a container.
-| ["+", _, "›", _] | ["+", _, _, "›", _]
+            // stern begins to follow a container.
+            | ["+", _, "›", _] | ["+", _, _, "›", _]
     );
     // The first of a prompt's two lines, in Git Bash and Starship.
     let is_directory = match words[..] {
@@ -79,8 +76,15 @@ pub(super) fn is_noise(line: &str) -> bool {
         || is_typed(line)
         || !line.contains(char::is_alphanumeric)
         || is_logger_name(line)
+        || is_attaching(line)
+        || tool_messages::is_success(line)
         || NOISE_STARTS.iter().any(|start| line.starts_with(start))
         || NOISE_PHRASES.iter().any(|phrase| line.contains(phrase))
+}
+
+/// `docker compose up` names the containers whose logs follow.
+fn is_attaching(line: &str) -> bool {
+    line.strip_prefix("Attaching to ").is_some_and(|names| names.split(", ").all(is_name))
 }
 
 /// The end of a message of several lines.

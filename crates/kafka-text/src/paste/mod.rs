@@ -32,6 +32,7 @@ mod stops;
 mod strimzi;
 #[doc(hidden)]
 pub mod throttles;
+mod tool_messages;
 mod topics;
 
 use std::collections::{BTreeMap, BTreeSet};

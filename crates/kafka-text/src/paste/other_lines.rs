@@ -5,7 +5,8 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use super::blocks::Quote;
 use super::blocks::log::{Entry, Message};
-use super::{Doubt, PastedTopic, excerpt, harmless, routine};
+use super::tool_messages::Announced;
+use super::{Doubt, MIN_ISR, PastedTopic, UNCLEAN, excerpt, harmless, routine};
 
 #[derive(Default)]
 pub(super) struct OtherLines {
@@ -21,6 +22,9 @@ pub(super) struct OtherLines {
     unknown_count: usize,
     /// Lines of one word, which may be the name of a topic.
     words: Vec<(usize, String)>,
+    announced: Announced,
+    /// Each value that the tail of a log gives a setting that the analysis depends on, with its first line.
+    settings: BTreeMap<(&'static str, String), usize>,
     /// The lines with a known message that the reader of topics has skipped.
     pub(super) messages: BTreeSet<usize>,
 }
@@ -28,6 +32,9 @@ pub(super) struct OtherLines {
 impl OtherLines {
     pub(super) fn read(&mut self, line: usize, text: &str) {
         self.is_listing_settings = harmless::lists_settings(text, self.is_listing_settings);
+        if self.announced.read(text) {
+            return;
+        }
         // The heading of a broker's settings is a step of its start.
         if !self.is_listing_settings
             || text.ends_with("Config values:") && Entry::parse(line, text).is_some()
@@ -53,6 +60,15 @@ impl OtherLines {
             self.count_unknown(unknown);
         } else {
             self.words.push(unknown);
+        }
+    }
+
+    /// Adds a setting that a server has logged, which may be newer than the topics.
+    pub(super) fn add_setting(&mut self, line: usize, text: &str) {
+        if let Some((before, value)) = text.split_once(" = ")
+            && let Some(name) = [MIN_ISR, UNCLEAN].into_iter().find(|name| before.ends_with(name))
+        {
+            self.settings.entry((name, value.to_owned())).or_insert(line);
         }
     }
 
@@ -116,6 +132,11 @@ impl OtherLines {
                 }
             }
         }
+        for ((name, value), line) in std::mem::take(&mut self.settings) {
+            if topics.iter().any(|topic| is_riskier(name, &value, topic)) {
+                self.count_unknown((line, format!("{name} = {}", excerpt(&value))));
+            }
+        }
         if let Some(line) = self.smaller_isr(topics) {
             self.note(Doubt::LoggedIsr(line));
         }
@@ -148,6 +169,20 @@ impl OtherLines {
         let in_sync = Vec::from_iter(in_sync);
         lines.extend(self.isrs.values().filter_map(|isrs| lacking(isrs, &in_sync)));
         lines.into_iter().min()
+    }
+}
+
+/// Whether a server's setting may apply to a topic, and would make a restart riskier than the topic's description does.
+fn is_riskier(name: &str, value: &str, topic: &PastedTopic) -> bool {
+    let mut settings = topic.described.configs.iter().flatten().chain(&topic.described.settings);
+    let described = settings.find(|(key, _)| key == name).map(|(_, value)| value.as_str());
+    if topic.overrides.contains(name) {
+        false
+    } else if name == UNCLEAN {
+        value != "false" && described != Some("true")
+    } else {
+        let minimum = described.and_then(|value| value.parse().ok()).unwrap_or(1_u32);
+        value.parse().ok().is_none_or(|logged: u32| logged > minimum)
     }
 }
 

@@ -167,6 +167,48 @@ const KAFKA_THREADS: &[&str] = &[
     "-raft-io-thread]",
 ];
 
+/// The later lines of the log cleaner's statistics, and of a consumer's new assignment.
+const ROUTINE_DETAILS: &[&str] = &[
+    "(dirty section = [",
+    " MB of log processed in ",
+    "% of total time)",
+    "Buffer utilization: ",
+    "Start size: ",
+    "End size: ",
+    "% size reduction (",
+    "Assigned partitions: ",
+    "Current owned partitions: ",
+    "Added partitions (assigned - owned): ",
+    "Revoked partitions (owned - assigned): ",
+];
+
+/// The loggers of segments, groups, transactions, metadata snapshots and clients. Their faults have words that suggest one.
+const ROUTINE_LOGGERS: &[&str] = &[
+    "(kafka.coordinator.",
+    "(kafka.log.",
+    "(org.apache.kafka.clients.",
+    "(org.apache.kafka.common.utils.",
+    "(org.apache.kafka.coordinator.",
+    "(org.apache.kafka.image.publisher.",
+    "(org.apache.kafka.storage.internals.epoch.",
+    "(org.apache.kafka.storage.internals.log.",
+];
+
+/// Whether a line continues a routine message that has several lines.
+pub(super) fn is_routine_detail(line: &str) -> bool {
+    ROUTINE_DETAILS.iter().any(|phrase| line.contains(phrase)) && !has_warning(line)
+}
+
+/// Whether the end of a message, whose level is cut off, has words that only routine messages have.
+pub(super) fn has_routine_phrase(line: &str) -> bool {
+    !is_log(line) && ROUTINE_PHRASES.iter().any(|phrase| line.contains(phrase))
+}
+
+/// Whether a line names a logger that says nothing about replication in neutral words.
+pub(super) fn names_routine_work(line: &str) -> bool {
+    ROUTINE_LOGGERS.iter().any(|name| line.contains(name)) && !line.contains("LogDirFailureChannel")
+}
+
 /// Whether Kafka logged a line below WARN, and nothing in it suggests a fault.
 pub(super) fn is_routine(line: &str) -> bool {
     let has = |phrases: &[&str]| phrases.iter().any(|phrase| line.contains(phrase));
@@ -220,13 +262,13 @@ pub(super) fn has_warning(line: &str) -> bool {
 }
 
 /// `… (com.example.Health)`
-fn ends_with_logger(line: &str) -> bool {
+pub(super) fn ends_with_logger(line: &str) -> bool {
     let name = line.strip_suffix(')').and_then(|rest| rest.rsplit_once(" ("));
     name.is_some_and(|(_, name)| name.contains('.') && !name.contains(' '))
 }
 
 /// `[2025-03-04 09:12:40,118] INFO …`
-fn has_default_layout(line: &str) -> bool {
+pub(super) fn has_default_layout(line: &str) -> bool {
     let time = line.strip_prefix('[').and_then(|rest| rest.split_once("] "));
     time.is_some_and(|(time, _)| time.chars().all(|c| c.is_ascii_digit() || "-:,. ".contains(c)))
 }

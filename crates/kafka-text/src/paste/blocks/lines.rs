@@ -12,6 +12,8 @@ pub(crate) struct Line<'a> {
     pub(crate) raw: &'a str,
     /// Trimmed and unquoted.
     pub(crate) text: &'a str,
+    /// Whether a tab, or the spaces that replace one, are between the prefix and the text.
+    pub(crate) is_indented: bool,
     /// The service, pod, host or file that a prefix names.
     pub(crate) source: &'a str,
     /// The time that a container runtime has put before the text.
@@ -27,7 +29,8 @@ impl Line<'_> {
         let raw = raw.trim_start_matches('>');
         (!raw.trim().is_empty()).then(|| {
             let Prefixed { source, time, text } = prefix::split(raw);
-            Line { number, raw, text: text.trim(), source, container_time: time }
+            let is_indented = ["\t", " \t", "    "].iter().any(|start| text.starts_with(start));
+            Line { number, raw, text: text.trim(), is_indented, source, container_time: time }
         })
     }
 

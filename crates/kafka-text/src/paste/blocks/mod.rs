@@ -256,11 +256,15 @@ impl<'a> Reader<'a> {
         let mut labels = Vec::new();
         let mut rest = &lines[..];
         while let Some(line) = rest.first() {
-            let length = if let Some(document) = compose.find(rest) {
+            let length = if log.is_cut_off(line) {
+                log.read(line);
+                rest = &rest[1..];
+                continue;
+            } else if let Some(document) = compose.find(rest) {
                 let file = compose::File::read(&document)?;
                 self.blocks.push(Block::Cluster { input, file });
                 document.length
-            } else if !log.is_listing_settings()
+            } else if !log.is_listing_settings(line)
                 && let Some((service, length)) = properties.find(rest, input)
             {
                 let new =

@@ -27,6 +27,11 @@ impl Delays {
         Delays { isr_shrink, session }
     }
 
+    /// For a message that is not known.
+    pub(super) fn longest(self) -> i64 {
+        self.isr_shrink.max(self.session)
+    }
+
     pub(super) fn of(self, line: &str, message: Option<&Message>) -> i64 {
         let has = |words: &[&str]| words.iter().any(|word| line.contains(word));
         // A new partition's follower can be ahead of its leader.

@@ -1,11 +1,14 @@
 //! Reads the log lines of one input, one at a time.
 
+use std::collections::{BTreeMap, BTreeSet};
+
 use highwater_input::{is_fence, is_log, is_prompt};
 
 use super::delays::Delays;
 use super::exits::Exits;
+use super::remainder::{Kind, Remainder};
 use super::timestamp::Timestamp;
-use super::zones::{Clocks, Zone};
+use super::zones::Zone;
 use super::{Entry, Log, Message, Summary, is_tool_output};
 use crate::paste::blocks::Quote;
 use crate::paste::blocks::lines::Line;
@@ -33,6 +36,18 @@ struct Event {
     is_outdated: bool,
     may_be_from_tool: bool,
     may_have_exception: bool,
+    /// Whether its first line lacks the logger's name, with which Kafka's default layout ends a message.
+    is_open: bool,
+}
+
+/// The message that the next line of a log may continue.
+#[derive(Default)]
+struct Position {
+    event: Option<Event>,
+    /// The latest line with a log level, if an exception can follow it. That has its time and partition.
+    above: String,
+    is_listing_settings: bool,
+    is_in_traceback: bool,
 }
 
 pub(crate) struct Reader<'a> {
@@ -42,14 +57,16 @@ pub(crate) struct Reader<'a> {
     lines_before: usize,
     has_log: bool,
     has_tool_output: bool,
-    clocks: &'a Clocks,
+    input: &'a Summary,
     delays: Delays,
     exits: Exits,
-    event: Option<Event>,
-    /// The latest line with a log level, if an exception can follow it. That has its time and partition.
-    above: String,
-    is_listing_settings: bool,
-    is_in_traceback: bool,
+    /// The pod or service that the latest prefix has named.
+    source: String,
+    position: Position,
+    /// The positions in the logs of the other pods and services, whose lines can alternate within a message.
+    other_positions: BTreeMap<String, Position>,
+    /// The first line of each remainder that may be newer than the description.
+    current_remainders: BTreeSet<usize>,
     shared: usize,
 }
 
@@ -64,27 +81,50 @@ impl<'a> Reader<'a> {
             lines_before,
             has_log: log.context.has_log(input),
             has_tool_output: log.context.snapshot.is_none() && input.has_tool_output,
-            clocks: &input.clocks,
+            input,
             delays: Delays::new(),
             exits: Exits::default(),
             name,
-            event: None,
-            above: String::new(),
-            is_listing_settings: false,
-            is_in_traceback: false,
+            source: String::new(),
+            position: Position::default(),
+            other_positions: BTreeMap::new(),
+            current_remainders: BTreeSet::new(),
             shared: 0,
             log,
         }
     }
 
-    /// Whether the next line may belong to the settings that a broker or a client logs whenever it starts.
-    pub(crate) fn is_listing_settings(&self) -> bool {
-        self.is_listing_settings
+    /// Whether a line may belong to the settings that a broker or a client logs whenever it starts.
+    pub(crate) fn is_listing_settings(&self, line: &Line<'_>) -> bool {
+        if self.is_from_other_source(line) {
+            self.other_positions
+                .get(line.source)
+                .is_some_and(|position| position.is_listing_settings)
+        } else {
+            self.position.is_listing_settings
+        }
+    }
+
+    /// Whether a line belongs to a message whose beginning a tail has cut off.
+    pub(crate) fn is_cut_off(&self, line: &Line<'_>) -> bool {
+        self.input.tails.remainder(line.number).is_some()
     }
 
     pub(crate) fn read(&mut self, line: &Line<'_>) -> Use {
         let (text, number) = (line.text, self.lines_before + line.number);
-        self.is_listing_settings = harmless::lists_settings(text, self.is_listing_settings);
+        if self.is_from_other_source(line) {
+            self.change_source(line.source, number);
+        }
+        let was_listing = self.position.is_listing_settings;
+        self.position.is_listing_settings = harmless::lists_settings(text, was_listing);
+        if let Some(remainder) = self.input.tails.remainder(line.number) {
+            self.read_remainder(line, remainder);
+            return Use::Log;
+        }
+        if self.input.stern.is_end(line.number) {
+            self.log.lines += 1;
+            return Use::Log;
+        }
         if !self.has_log
             || text.is_empty()
             || is_tool_output(text)
@@ -93,32 +133,51 @@ impl<'a> Reader<'a> {
         {
             return Use::Other;
         }
+        // stern puts its prefix before an empty line too.
+        if text == self.source || self.other_positions.contains_key(text) {
+            return Use::Log;
+        }
         if harmless::is_typed(text) {
             self.exits.end_log();
             return Use::Other;
         }
         let time = Timestamp::of_line(text);
-        let adjacent = self.event.take().filter(|it| it.last_line + 1 == number);
+        let adjacent = self.position.event.take().filter(|event| event.last_line + 1 == number);
         let adjacent = adjacent.map(|event| Event { last_line: number, ..event });
-        self.is_in_traceback = adjacent.is_some()
+        self.position.is_in_traceback = adjacent.is_some()
             && time.is_none()
-            && (text.starts_with("Traceback (") || self.is_in_traceback && line.indent() > 1);
-        if self.is_in_traceback || gaps::is_stack_frame(text) || gaps::is_elided_frames(text) {
-            self.event = adjacent;
-            return if adjacent.is_some_and(|it| !it.may_be_from_tool) {
-                Use::Log
-            } else {
-                self.share_frame()
-            };
+            && (text.starts_with("Traceback (")
+                || self.position.is_in_traceback && line.indent() > 1);
+        if self.position.is_in_traceback
+            || gaps::is_stack_frame(text)
+            || gaps::is_elided_frames(text)
+        {
+            self.position.event = adjacent;
+            return self.read_frame(line);
         }
+        let continued = adjacent.filter(|event| time.is_none() && self.continues(*event, line));
+        self.read_message(line, time, continued)
+    }
+
+    /// Reads the first line of a message, or a line that continues an event. `time` is the one that the logger has written.
+    fn read_message(
+        &mut self,
+        line: &Line<'_>,
+        time: Option<Timestamp>,
+        continued: Option<Event>,
+    ) -> Use {
+        let (text, number) = (line.text, self.lines_before + line.number);
         let mut entry = Entry::parse(number, text);
         let message = entry.as_ref().map(|it| &it.message);
         let has_level = is_log(text);
+        let is_exception = time.is_none() && gaps::begins_with_exception(text);
         let may_have_exception = (has_level || time.is_some()) && may_have_exception(text, message);
-        let continued = adjacent.filter(|event| time.is_none() && self.continues(*event, text));
         let time = Timestamp::of_container(line).or(time);
-        let is_outdated = time.map(|time| self.is_outdated(time, line, message));
-        self.event = match continued {
+        let is_outdated = time.map(|time| {
+            let delay = self.delays.of(text, message);
+            self.is_outdated(text, time, line.source, line.number, delay)
+        });
+        self.position.event = match continued {
             Some(event) => Some(Event {
                 is_outdated: event.is_outdated && is_outdated != Some(false),
                 ..event
@@ -128,24 +187,37 @@ impl<'a> Reader<'a> {
                 last_line: number,
                 is_outdated,
                 may_be_from_tool: self.has_tool_output && !routine::is_from_server(text),
-                may_have_exception,
+                may_have_exception: may_have_exception || is_exception,
+                is_open: routine::has_default_layout(text) && !routine::ends_with_logger(text),
             }),
         };
-        let is_unknown = entry.is_none() && !has_level && self.event.is_none();
+        let is_unknown = entry.is_none() && !has_level && self.position.event.is_none();
         if is_unknown && (is_prompt(text) || self.concerns_topics(text, false)) {
             return Use::Other;
         }
         if has_level {
-            self.above = if may_have_exception { text.to_owned() } else { String::new() };
+            self.position.above.clear();
+            self.position.above.push_str(if may_have_exception { text } else { "" });
         } else {
-            entry =
-                entry.map(|it| if it.time.is_none() { it.with_context(&self.above) } else { it });
+            entry = entry.map(|it| {
+                if it.time.is_none() { it.with_context(&self.position.above) } else { it }
+            });
         }
-        let is_outdated = self.event.is_some_and(|it| it.is_outdated);
-        let used = if is_outdated { Use::Log } else { self.check(number, text, entry.as_ref()) };
+        let is_outdated = self.position.event.is_some_and(|it| it.is_outdated);
+        // The message's first line has been checked.
+        let is_detail = continued.is_some()
+            && entry.is_none()
+            && !self.position.is_listing_settings
+            && !is_exception
+            && !routine::suggests_fault(text);
+        let used = if is_outdated || is_detail {
+            Use::Log
+        } else {
+            self.check(number, text, entry.as_ref())
+        };
         self.log.lines += 1;
         match continued {
-            Some(event) if is_exception(text) => {
+            Some(event) if is_exception => {
                 self.exits.read_exception(&mut self.log.entries, line, event.first_line)
             }
             None if entry.is_none()
@@ -157,16 +229,87 @@ impl<'a> Reader<'a> {
             _ => {}
         }
         self.log.ages.outdated += usize::from(is_outdated);
-        if let Some(mut entry) = entry {
-            entry.time = entry.time.or_else(|| Timestamp::text_in(line.container_time?));
-            self.log.entries.push(Entry {
-                is_outdated,
-                utc: time.and_then(Timestamp::utc),
-                ..entry
-            });
-            self.exits.read_entry(&mut self.log.entries, self.name, line, time);
+        if let Some(entry) = entry {
+            self.add_entry(Entry { is_outdated, ..entry }, line, time);
         }
         used
+    }
+
+    fn add_entry(&mut self, mut entry: Entry, line: &Line<'_>, time: Option<Timestamp>) {
+        entry.time = entry.time.or_else(|| Timestamp::text_in(line.container_time?));
+        entry.utc = time.and_then(Timestamp::utc);
+        self.log.entries.push(entry);
+        self.exits.read_entry(&mut self.log.entries, self.name, line, time);
+    }
+
+    fn read_frame(&mut self, line: &Line<'_>) -> Use {
+        match self.position.event {
+            Some(event) if event.may_be_from_tool => self.share_frame(),
+            // The tail of another log begins here, and the time of its exception is unknown.
+            Some(event) if !event.may_have_exception && !self.position.is_in_traceback => {
+                self.log.other_lines.add_unknown(event.last_line, line.text);
+                self.log.lines += 1;
+                self.count_unrecognized(line);
+                self.position.event =
+                    Some(Event { may_have_exception: true, is_outdated: false, ..event });
+                Use::Log
+            }
+            Some(_) => Use::Log,
+            None => self.share_frame(),
+        }
+    }
+
+    /// Reads a line of a message whose beginning is missing. That message may have reported any fault.
+    fn read_remainder(&mut self, line: &Line<'_>, remainder: &Remainder) {
+        let (text, number) = (line.text, self.lines_before + line.number);
+        let time = Timestamp::of_container(line);
+        let delay = if remainder.kind == Kind::Unknown { self.delays.longest() } else { 0 };
+        let entry = Entry::parse(number, text);
+        let delay = delay.max(self.delays.of(text, entry.as_ref().map(|entry| &entry.message)));
+        let is_outdated = match (time, &remainder.next) {
+            (Some(time), _) => self.is_outdated(text, time, line.source, line.number, delay),
+            (None, Some(next)) => self.is_outdated(text, next.time, &next.source, next.line, delay),
+            (None, None) => false,
+        };
+        let (first_line, is_unknown) = (remainder.lines[0], remainder.kind == Kind::Unknown);
+        if is_unknown && entry.is_none() && line.number == first_line {
+            self.count_unrecognized(line);
+        }
+        if !is_outdated {
+            let is_first_to_count = self.current_remainders.insert(first_line);
+            if entry.is_some() {
+                self.log.other_lines.add(number, text, entry.as_ref());
+            } else if is_unknown && is_first_to_count {
+                self.log.other_lines.add_unknown(number, text);
+            } else if remainder.kind == Kind::Settings {
+                self.log.other_lines.add_setting(number, text);
+            }
+        }
+        self.log.lines += 1;
+        self.log.ages.outdated += usize::from(is_outdated);
+        self.position = Position::default();
+        if let Some(entry) = entry {
+            self.add_entry(Entry { is_outdated, ..entry }, line, time);
+        }
+    }
+
+    /// A line without a prefix continues the log above it.
+    fn is_from_other_source(&self, line: &Line<'_>) -> bool {
+        !line.source.is_empty() && line.source != self.source
+    }
+
+    /// Continues the log of another pod or service on the line with this number.
+    fn change_source(&mut self, source: &str, number: usize) {
+        let (source, mut position) = self
+            .other_positions
+            .remove_entry(source)
+            .unwrap_or_else(|| (source.to_owned(), Position::default()));
+        if let Some(event) = &mut position.event {
+            event.last_line = number - 1;
+        }
+        self.position.event.take_if(|event| event.last_line + 1 != number);
+        let former_source = std::mem::replace(&mut self.source, source);
+        self.other_positions.insert(former_source, std::mem::replace(&mut self.position, position));
     }
 
     fn count_unrecognized(&mut self, line: &Line<'_>) {
@@ -176,16 +319,29 @@ impl<'a> Reader<'a> {
             .get_or_insert_with(|| (self.name.to_owned(), Quote::new(line.number, line.text)));
     }
 
-    fn continues(&self, event: Event, text: &str) -> bool {
-        self.is_listing_settings
+    fn continues(&self, event: Event, line: &Line<'_>) -> bool {
+        let text = line.text;
+        let is_data = || {
+            has_topic_data(text) || configs::mentions_setting(text) || text.contains(" sensitive=")
+        };
+        self.position.is_listing_settings
             || harmless::is_logger_name(text)
-            || event.may_have_exception && is_exception(text)
+            || event.may_have_exception && gaps::begins_with_exception(text)
+            || routine::is_routine_detail(text)
+            || event.is_open && !event.may_be_from_tool && line.is_indented && !is_data()
     }
 
-    fn is_outdated(&mut self, time: Timestamp, line: &Line<'_>, message: Option<&Message>) -> bool {
+    /// Whether a text is older than the snapshot by `delay` seconds. `time` is from the line `number` of the log of `source`.
+    fn is_outdated(
+        &mut self,
+        text: &str,
+        time: Timestamp,
+        source: &str,
+        number: usize,
+        delay: i64,
+    ) -> bool {
         let Some(taken_at) = self.log.context.snapshot else { return false };
-        let (text, zone) = (line.text, self.clocks.zone(line, &self.log.starts, taken_at));
-        let delay = self.delays.of(text, message);
+        let zone = self.input.clocks.zone(source, number, &self.log.starts, taken_at);
         let times = Vec::from_iter(Timestamp::of_joined_lines(text).chain([time]));
         let is_outdated_in =
             |zone: Zone| times.iter().all(|it| zone.latest(*it) + delay < taken_at);
@@ -205,8 +361,8 @@ impl<'a> Reader<'a> {
         if is_failed_fetcher || !self.concerns_topics(text, entry.is_some()) {
             return Use::Log;
         }
-        let may_be_from_tool = self.event.is_none_or(|it| it.may_be_from_tool);
-        if self.is_listing_settings
+        let may_be_from_tool = self.position.event.is_none_or(|it| it.may_be_from_tool);
+        if self.position.is_listing_settings
             || text.contains(" sensitive=")
             || may_be_from_tool && self.shared < MAX_SHARED
         {
@@ -227,7 +383,7 @@ impl<'a> Reader<'a> {
     fn concerns_topics(&self, text: &str, is_message: bool) -> bool {
         if self.log.context.is_alone {
             false
-        } else if self.is_listing_settings {
+        } else if self.position.is_listing_settings {
             text.ends_with("KafkaConfig values:") || configs::mentions_setting(text)
         } else {
             is_message
@@ -236,12 +392,6 @@ impl<'a> Reader<'a> {
                 || text.contains(" sensitive=")
         }
     }
-}
-
-fn is_exception(text: &str) -> bool {
-    let class = text.trim_start_matches("Caused by: ").trim_start_matches("Suppressed: ");
-    let class = class.split(' ').next().unwrap_or_default();
-    class.contains(['.', ':']) && gaps::is_exception(class)
 }
 
 /// An exception below any other line was pasted there, and its time is unknown.

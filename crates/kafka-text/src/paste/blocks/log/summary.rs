@@ -3,6 +3,8 @@
 use highwater_input::{cleaned, is_log, strip_markup};
 
 use super::patterns::may_be_message;
+use super::stern::Stern;
+use super::tails::Tails;
 use super::timestamp::Timestamp;
 use super::zones::Clocks;
 use super::{Entry, is_tool_output};
@@ -29,6 +31,8 @@ pub(crate) struct Summary {
     has_other_lines: bool,
     lines: usize,
     pub(super) clocks: Clocks,
+    pub(super) tails: Tails,
+    pub(super) stern: Stern,
     /// Of its latest snapshot.
     taken_at: Option<i64>,
 }
@@ -49,13 +53,22 @@ impl Summary {
             time.read(&chunk);
             Ok(())
         })?;
+        summary.tails.end();
+        summary.stern.end_run();
         summary.taken_at = time.latest.as_deref().and_then(utc);
         Ok(summary)
     }
 
     /// Whether the input is a log in its own right, unlike the errors of a tool that failed.
     fn is_log(&self) -> bool {
-        self.has_message || self.has_log_format && (self.is_server_log || !self.has_other_lines)
+        self.has_message
+            || self.has_edges_of_log()
+            || self.has_log_format && (self.is_server_log || !self.has_other_lines)
+    }
+
+    /// Whether the input has lines that only the first pass can tell to be the beginning or the end of a log.
+    fn has_edges_of_log(&self) -> bool {
+        !self.tails.is_empty() || self.stern.has_ends()
     }
 
     fn read(&mut self, chunk: &str) {
@@ -64,7 +77,7 @@ impl Summary {
             (has_topic_data(chunk), routine::is_from_server(chunk));
         for raw in chunk.lines() {
             self.lines += 1;
-            if raw.len() < "isrs".len() {
+            if raw.len() < "isrs".len() && !self.tails.may_begin() {
                 continue;
             }
             let raw = strip_markup(raw);
@@ -72,17 +85,24 @@ impl Summary {
             let line = prefixed.text;
             if is_tool_output(line) {
                 self.has_tool_output = true;
+                self.tails.read_output();
                 continue;
             }
+            let time = Timestamp::of_line(line);
+            self.tails.read(&prefixed, time);
+            if time.is_none() {
+                self.stern.read(self.lines, line);
+            }
+            let has_level_or_time = || time.is_some() || is_log(line);
             if may_have_topics && !self.has_topic_data {
                 self.has_topic_data =
-                    !has_level_or_time(line) && !may_be_message(line) && has_topic_data(line);
+                    !has_level_or_time() && !may_be_message(line) && has_topic_data(line);
             }
             if line.len() < "00:00:00".len() {
                 continue;
             }
             self.has_log_format =
-                self.has_log_format || prefixed.container_time.is_some() || has_level_or_time(line);
+                self.has_log_format || prefixed.container_time.is_some() || has_level_or_time();
             let is_from_server = may_be_server && routine::is_from_server(line);
             self.is_server_log |= is_from_server;
             self.has_other_lines = self.has_other_lines || !routine::is_routine(line);
@@ -90,7 +110,7 @@ impl Summary {
                 self.may_have_message = true;
                 self.has_message = Entry::parse(0, line).is_some();
             }
-            self.clocks.read(&prefixed, is_from_server);
+            self.clocks.read(&prefixed, time, is_from_server);
         }
     }
 }
@@ -128,14 +148,11 @@ impl Context {
 
     /// Whether an input has lines that are read as a log.
     pub(crate) fn has_log(self, input: &Summary) -> bool {
-        self.is_expected && (input.has_log_format || input.may_have_message)
+        self.is_expected
+            && (input.has_log_format || input.may_have_message || input.has_edges_of_log())
     }
 }
 
 fn utc(text: &str) -> Option<i64> {
     Timestamp::of_line(text)?.utc()
-}
-
-fn has_level_or_time(line: &str) -> bool {
-    is_log(line) || Timestamp::of_line(line).is_some()
 }

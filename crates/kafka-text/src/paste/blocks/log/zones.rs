@@ -119,11 +119,12 @@ impl Clocks {
     /// Less than the distance between any two time zones, and more than threads log out of order.
     const MAX_STEP_BACK: i64 = 10 * MINUTE;
 
-    pub(super) fn read(&mut self, line: &Line<'_>, is_from_server: bool) {
+    /// `time` is the one that the logger has written.
+    pub(super) fn read(&mut self, line: &Line<'_>, time: Option<Timestamp>, is_from_server: bool) {
         if Timestamp::of_container(line).is_some() {
             return;
         }
-        let Some(Timestamp { seconds, offset: None }) = Timestamp::of_line(line.text) else {
+        let Some(Timestamp { seconds, offset: None }) = time else {
             if !self.by_source.is_empty() && (line.text.starts_with("==> ") || is_typed(line.text))
             {
                 self.boundary = line.number;
@@ -139,9 +140,15 @@ impl Clocks {
         clocks.push(clock);
     }
 
-    pub(super) fn zone(&self, line: &Line<'_>, servers: &ServerStarts, taken_at: i64) -> Zone {
-        let clocks = self.by_source.get(line.source).map_or(&[][..], Vec::as_slice);
-        let begun = &clocks[..clocks.partition_point(|clock| clock.first_line <= line.number)];
+    pub(super) fn zone(
+        &self,
+        source: &str,
+        line: usize,
+        servers: &ServerStarts,
+        taken_at: i64,
+    ) -> Zone {
+        let clocks = self.by_source.get(source).map_or(&[][..], Vec::as_slice);
+        let begun = &clocks[..clocks.partition_point(|clock| clock.first_line <= line)];
         begun.last().map_or(Zone::Unknown, |clock| clock.zone(servers, taken_at))
     }
 }
