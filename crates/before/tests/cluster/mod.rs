@@ -26,6 +26,7 @@ mod silent_brokers;
 mod snapshots;
 mod stops;
 mod streams;
+mod tool_messages;
 mod understood;
 mod undescribed;
 mod versions;

@@ -52,7 +52,10 @@ pub(super) fn has_topic_data(text: &str) -> bool {
 /// Splits a line in which the output of several commands was joined.
 pub(super) fn split_at_headings(line: &str) -> Vec<&str> {
     // An authorizer logs `resource = Topic:LITERAL:orders for request`.
-    if !line.contains(" for ") || is_log(line) && !super::has_topic_data(line) {
+    if !line.contains(" for ")
+        || is_log(line) && !super::has_topic_data(line)
+        || super::tool_messages::is_success(line.trim())
+    {
         return vec![line];
     }
     let starts = HEADINGS.iter().chain(&["Topic:"]).flat_map(|heading| line.match_indices(heading));

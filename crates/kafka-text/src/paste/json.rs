@@ -61,10 +61,13 @@ impl Reader {
             self.metadata(serde_json::from_str(json).map_err(|cause| self.invalid_json(&cause))?)?;
         } else if is_plan(json) {
             self.end_record()?;
+            // `--execute` and `--generate` print the current assignment, which is no plan.
+            let heading = self.paste.skipped.last().map(|above| above.text.as_str());
+            if heading != Some("Current partition replica assignment") {
+                self.paste.doubts.retain(|doubt| !matches!(doubt, Doubt::Plan(_)));
+                self.paste.doubts.insert(Doubt::Plan(self.line));
+            }
             self.skip(json, SkipReason::Unrecognized);
-            // `--generate` prints the current assignment, and then the plan.
-            self.paste.doubts.retain(|doubt| !matches!(doubt, Doubt::Plan(_)));
-            self.paste.doubts.insert(Doubt::Plan(self.line));
         } else {
             return Ok(false);
         }
