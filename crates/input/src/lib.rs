@@ -18,7 +18,7 @@ use std::borrow::Cow;
 
 pub use encoding::{DecodeError, decode, decode_lossy};
 pub use markup::{has_only_colours, strip_markup};
-pub use noise::{is_fence, is_log, is_noise, is_prompt};
+pub use noise::{is_fence, is_level, is_log, is_noise, is_prompt};
 pub use prefix::unquote;
 
 /// The largest paste or plan.

@@ -27,12 +27,15 @@ const ESCAPES: [&str; 7] = ["^[", "ESC", "\\033", "\\u001b", "←", "␛", "\u{f
 /// A line that Docker or stern has wrapped in JSON loses that JSON.
 #[must_use]
 pub fn strip_markup(line: &str) -> Cow<'_, str> {
-    if crate::all_bytes(line, |byte| {
-        !matches!(byte, b'^' | b'#' | b'&' | b'<' | b'{' | b'[' | b'*' | 0x80..)
-    }) {
+    let may_begin_markup = |byte| matches!(byte, b'^' | b'#' | b'&' | b'<' | b'{' | b'*' | 0x80..);
+    if crate::all_bytes(line, |byte| byte != b'[' && !may_begin_markup(byte)) {
         return line.into();
     }
     let mut line = from_json(line).map_or_else(|| strip_visible_colours(line), Cow::from);
+    // Nearly every line of a log has a bracket, but none of the other characters.
+    if crate::all_bytes(&line, |byte| !may_begin_markup(byte)) {
+        return line;
+    }
     for blank in BLANKS {
         if line.contains(blank) {
             line = line.replace(blank, " ").into();

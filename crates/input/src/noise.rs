@@ -20,12 +20,21 @@ pub fn is_prompt(line: &str) -> bool {
 /// Whether a line comes from a logger, the JVM or `kubectl`.
 #[must_use]
 pub fn is_log(line: &str) -> bool {
-    const LEVELS: [&str; 7] = ["TRACE", "DEBUG", "INFO", "WARN", "WARNING", "Warning", "ERROR"];
     const STARTS: [&str; 6] =
         ["SLF4J", "log4j:", "Picked up ", "OpenJDK ", "Defaulted container", "Unable to use a TTY"];
-    let mut words = line.split_whitespace().take(5);
-    STARTS.iter().any(|start| line.trim_start().starts_with(start))
-        || words.any(|word| LEVELS.contains(&word.trim_matches(['[', ']', ':'])))
+    let line = line.trim_start();
+    line.split_whitespace().take(5).any(is_level)
+        || STARTS.iter().any(|start| line.starts_with(start))
+}
+
+/// Whether a word is the level of a logged line.
+#[doc(hidden)]
+#[must_use]
+pub fn is_level(word: &str) -> bool {
+    matches!(
+        word.trim_matches(|c| matches!(c, '[' | ']' | ':')),
+        "TRACE" | "DEBUG" | "INFO" | "WARN" | "WARNING" | "Warning" | "ERROR"
+    )
 }
 
 /// Whether a line looks like a fence, a prompt or log output. Data can follow on the same line, so look for that first.

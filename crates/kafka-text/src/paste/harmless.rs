@@ -3,6 +3,7 @@
 use highwater_input::{is_fence, is_log, is_prompt};
 
 use super::blocks::is_name;
+use super::phrases::{Phrases, after_start};
 use super::routine::{has_kafka_logger, has_warning, suggests_fault};
 use super::tool_messages;
 
@@ -42,17 +43,17 @@ const NOISE_STARTS: &[&str] = &[
 ];
 
 /// Warnings and errors about a tool's own set-up.
-const NOISE_PHRASES: &[&str] = &[
+static NOISE_PHRASES: Phrases = Phrases::new(&[&[
     "was supplied but isn't a known config",
     "were supplied but are not used yet",
     "Reconfiguration failed: No configuration found",
     "`version` is obsolete",
     "[warning][os,container]",
-];
+]]);
 
 /// Whether a line is a prompt with its command, markup, or a message that tools print on any cluster.
 pub(super) fn is_noise(line: &str) -> bool {
-    let words: Vec<&str> = line.split_whitespace().take(5).collect();
+    let words: Vec<&str> = line.split_ascii_whitespace().take(5).collect();
     let is_short_message = matches!(
         words[..],
         ["EOF" | "exit" | "logout"]
@@ -78,8 +79,8 @@ pub(super) fn is_noise(line: &str) -> bool {
         || is_logger_name(line)
         || is_attaching(line)
         || tool_messages::is_success(line)
-        || NOISE_STARTS.iter().any(|start| line.starts_with(start))
-        || NOISE_PHRASES.iter().any(|phrase| line.contains(phrase))
+        || NOISE_STARTS.iter().any(|start| after_start(line, start).is_some())
+        || NOISE_PHRASES.occur_in(line)
 }
 
 /// `docker compose up` names the containers whose logs follow.
@@ -94,9 +95,14 @@ pub(super) fn is_logger_name(line: &str) -> bool {
 
 /// Stricter than [`is_prompt`]: librdkafka's log, kcat's messages, a percentage and a remark after `#` look like prompts too.
 pub(super) fn is_typed(line: &str) -> bool {
-    let Some(at) = line.find(['$', '#', '%', '❯', '➜', '>']).filter(|_| is_prompt(line)) else {
+    // Most lines have no sign of a prompt, and these searches are quicker than the one for all signs.
+    let has_sign = memchr::memchr3(b'$', b'#', b'%', line.as_bytes()).is_some()
+        || line.contains('>')
+        || !line.is_ascii();
+    if !has_sign || !is_prompt(line) {
         return false;
-    };
+    }
+    let Some(at) = line.find(['$', '#', '%', '❯', '➜', '>']) else { return false };
     let (before, rest) = line.split_at(at);
     let is_message = match rest.strip_prefix('%') {
         Some(command) => {

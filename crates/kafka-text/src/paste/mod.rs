@@ -20,6 +20,7 @@ mod json;
 mod kcat;
 mod nodes;
 mod other_lines;
+mod phrases;
 mod quorum;
 mod rates;
 mod reader;

@@ -53,13 +53,18 @@ impl OtherLines {
     }
 
     pub(super) fn add_unknown(&mut self, line: usize, text: &str) {
+        let is_word = !text.contains(char::is_whitespace);
+        if !is_word && self.first_unknown.as_ref().is_some_and(|(first, _)| *first < line) {
+            self.unknown_count += 1;
+            return;
+        }
         // The time would fill half of the excerpt.
         let start = routine::level(text).and_then(|word| text.find(word)).unwrap_or(0);
         let unknown = (line, excerpt(&text[start..]));
-        if text.contains(char::is_whitespace) {
-            self.count_unknown(unknown);
-        } else {
+        if is_word {
             self.words.push(unknown);
+        } else {
+            self.count_unknown(unknown);
         }
     }
 

@@ -1,6 +1,8 @@
 //! Tells the INFO lines of a healthy cluster from those that may report a fault.
 
-use highwater_input::is_log;
+use highwater_input::{is_level, is_log};
+
+use super::phrases::Phrases;
 
 /// Kafka logs many faults as INFO, such as a quorum without a majority. These words keep such a line from being routine.
 const FAULT_WORDS: &[&str] = &[
@@ -194,14 +196,17 @@ const ROUTINE_LOGGERS: &[&str] = &[
     "(org.apache.kafka.storage.internals.log.",
 ];
 
+static ROUTINE: Phrases = Phrases::new(&[ROUTINE_PHRASES]);
+
 /// Whether a line continues a routine message that has several lines.
 pub(super) fn is_routine_detail(line: &str) -> bool {
-    ROUTINE_DETAILS.iter().any(|phrase| line.contains(phrase)) && !has_warning(line)
+    static DETAILS: Phrases = Phrases::new(&[ROUTINE_DETAILS]);
+    DETAILS.occur_in(line) && !has_warning(line)
 }
 
 /// Whether the end of a message, whose level is cut off, has words that only routine messages have.
 pub(super) fn has_routine_phrase(line: &str) -> bool {
-    !is_log(line) && ROUTINE_PHRASES.iter().any(|phrase| line.contains(phrase))
+    !is_log(line) && ROUTINE.occur_in(line)
 }
 
 /// Whether a line names a logger that says nothing about replication in neutral words.
@@ -211,22 +216,28 @@ pub(super) fn names_routine_work(line: &str) -> bool {
 
 /// Whether Kafka logged a line below WARN, and nothing in it suggests a fault.
 pub(super) fn is_routine(line: &str) -> bool {
-    let has = |phrases: &[&str]| phrases.iter().any(|phrase| line.contains(phrase));
-    let is_kafka = has_kafka_logger(line)
-        || has_default_layout(line) && !ends_with_logger(line)
-        || is_from_server(line)
-        || has(KAFKA_THREADS)
-        || line.ends_with("Config values:");
+    static THREADS: Phrases = Phrases::new(&[KAFKA_THREADS]);
+    static STATE: Phrases = Phrases::new(&[STATE_COMPONENTS]);
+    static ROUTINE_STATE: Phrases = Phrases::new(&[ROUTINE_STATE_PHRASES]);
+    let is_kafka = || {
+        has_kafka_logger(line)
+            || has_default_layout(line) && !ends_with_logger(line)
+            || is_from_server(line)
+            || THREADS.occur_in(line)
+            || line.ends_with("Config values:")
+    };
     let is_neutral =
-        || !suggests_fault(line) && (!has(STATE_COMPONENTS) || has(ROUTINE_STATE_PHRASES));
+        || (!STATE.occur_in(line) || ROUTINE_STATE.occur_in(line)) && !suggests_fault(line);
     // A fetcher stops when it has no partition left.
     let is_idle_fetcher = || {
         line.contains("[ReplicaFetcherThread-")
-            && has(&["Shutting down", "Stopped", "Shutdown completed"])
+            && ["Shutting down", "Stopped", "Shutdown completed"]
+                .iter()
+                .any(|step| line.contains(step))
     };
     is_below_warning(line)
-        && is_kafka
-        && (is_neutral() || has(ROUTINE_PHRASES) || is_idle_fetcher())
+        && is_kafka()
+        && (ROUTINE.occur_in(line) || is_neutral() || is_idle_fetcher())
 }
 
 /// Whether a line's level is INFO, DEBUG or TRACE.
@@ -237,7 +248,8 @@ pub(super) fn is_below_warning(line: &str) -> bool {
 
 /// The word that gives a line's level.
 pub(super) fn level(line: &str) -> Option<&str> {
-    line.split_whitespace().take(5).find(|word| is_log(word))
+    let is_framework = |word: &str| word.starts_with("SLF4J") || word.starts_with("log4j:");
+    line.split_ascii_whitespace().take(5).find(|word| is_level(word) || is_framework(word))
 }
 
 /// Whether a broker or a controller logged a line, rather than a tool or a client.
@@ -253,44 +265,47 @@ pub(super) fn is_from_server(line: &str) -> bool {
         "[ReplicaFetcher",
         "ToControllerChannelManager",
     ];
-    [MARKS, STATE_COMPONENTS, KAFKA_CONTEXTS].into_iter().flatten().any(|mark| line.contains(mark))
+    static SERVER: Phrases = Phrases::new(&[MARKS, STATE_COMPONENTS, KAFKA_CONTEXTS]);
+    SERVER.occur_in(line)
 }
 
 /// Whether a warning or an error begins anywhere in a line, as it does after a missing line break.
 pub(super) fn has_warning(line: &str) -> bool {
-    ["] WARN ", "] ERROR ", "] FATAL "].iter().any(|level| line.contains(level))
+    static LEVELS: Phrases = Phrases::new(&[&["] WARN ", "] ERROR ", "] FATAL "]]);
+    LEVELS.occur_in(line)
 }
 
 /// `… (com.example.Health)`
 pub(super) fn ends_with_logger(line: &str) -> bool {
-    let name = line.strip_suffix(')').and_then(|rest| rest.rsplit_once(" ("));
-    name.is_some_and(|(_, name)| name.contains('.') && !name.contains(' '))
+    let last_word = line.strip_suffix(')').and_then(|rest| rest.rsplit_once(' '));
+    last_word.is_some_and(|(_, word)| word.starts_with('(') && word.contains('.'))
 }
 
 /// `[2025-03-04 09:12:40,118] INFO …`
 pub(super) fn has_default_layout(line: &str) -> bool {
-    let time = line.strip_prefix('[').and_then(|rest| rest.split_once("] "));
-    time.is_some_and(|(time, _)| time.chars().all(|c| c.is_ascii_digit() || "-:,. ".contains(c)))
+    let is_in_time = |c| matches!(c, '0'..='9' | '-' | ':' | ',' | '.' | ' ');
+    line.strip_prefix('[').is_some_and(|rest| rest.trim_start_matches(is_in_time).starts_with("] "))
 }
 
 pub(super) fn has_kafka_logger(line: &str) -> bool {
-    [
+    static LOGGERS: Phrases = Phrases::new(&[&[
         "(kafka.",
         "(org.apache.kafka.",
         "(org.apache.zookeeper.",
         "(state.change.logger)",
         "INFO org.apache.kafka.",
-    ]
-    .iter()
-    .any(|name| line.contains(name))
+    ]]);
+    LOGGERS.occur_in(line)
 }
 
 /// A part of a name, as in `failed-orders` or `request.timeout.ms`, is not a word.
 pub(super) fn suggests_fault(line: &str) -> bool {
-    let mut words = line.split(|c: char| !c.is_alphanumeric() && !"-_.'".contains(c));
-    let is_fault = |word: &str| {
-        let word = word.trim_end_matches('.');
-        FAULT_WORDS.iter().any(|it| word.eq_ignore_ascii_case(it))
-    };
-    words.any(is_fault) || FAULT_PHRASES.iter().any(|phrase| line.contains(phrase))
+    static PHRASES: Phrases = Phrases::new(&[FAULT_PHRASES]);
+    static WORDS: Phrases = Phrases::new(&[FAULT_WORDS]);
+    let is_in_word = |c: char| c.is_alphanumeric() || matches!(c, '-' | '_' | '.' | '\'');
+    let lower = line.to_ascii_lowercase();
+    let is_fault = |word: &str| FAULT_WORDS.contains(&word.trim_end_matches('.'));
+    // Most lines have none of the words even as a part of another word, and need not be split.
+    PHRASES.occur_in(line)
+        || WORDS.occur_in(&lower) && lower.split(|c| !is_in_word(c)).any(is_fault)
 }

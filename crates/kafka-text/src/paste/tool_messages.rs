@@ -6,6 +6,8 @@ use std::sync::OnceLock;
 
 use regex_lite::Regex;
 
+use super::phrases::after_start;
+
 /// How a line begins, and a pattern for all the rest of the line. `{L}` is a list of names.
 type Row = (&'static str, &'static str);
 
@@ -128,8 +130,7 @@ pub(super) fn is_success(line: &str) -> bool {
     // A line that begins with a version or a feature's name is short.
     const MAX_WITHOUT_START: usize = 60;
     ROWS.iter().zip(&PATTERNS).any(|((start, pattern), regex)| {
-        let rest = line
-            .strip_prefix(start)
+        let rest = after_start(line, start)
             .filter(|_| !start.is_empty() || line.len() <= MAX_WITHOUT_START);
         rest.is_some_and(|rest| regex.get_or_init(|| compile(pattern)).is_match(rest))
     })

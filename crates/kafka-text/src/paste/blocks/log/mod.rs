@@ -5,6 +5,7 @@ mod delays;
 mod exits;
 mod messages;
 mod metadata;
+mod pattern;
 mod patterns;
 mod reader;
 mod remainder;

@@ -3,32 +3,27 @@
 use std::sync::{LazyLock, OnceLock};
 
 use aho_corasick::automaton::Automaton;
-use aho_corasick::nfa::contiguous::NFA;
-use regex_lite::{Captures, Regex};
+use aho_corasick::dfa::DFA;
+use regex_lite::Captures;
 
+use super::pattern::Pattern;
 use super::timestamp::Timestamp;
 use super::{Entry, Message, clients, metadata, servers, starts};
 use crate::paste::blocks::Quote;
 use crate::paste::routine::has_warning;
 
 /// Words of the line, a pattern that must match too, and the message. The first row that matches counts.
-/// `{P}` is a partition, `{L}` a list of brokers, and `{S}` the prefix of a broker's own messages.
 pub(super) type Row = (&'static str, &'static str, Reading);
 pub(super) type Reading = fn(&Groups<'_>) -> Message;
-
-/// `orders-0`, or `[orders,0]` up to 0.11.
-const PARTITION: &str = r"\[?(?<topic>[\w.-]{1,249})[-,](?<number>\d{1,10})\b\]?";
-const SERVER: &str = r"\[(?:KafkaServer id=|BrokerServer id=|Kafka Server )(?<a>\d+)\],?";
-const LIST: &str = r"\d+(?:, ?\d+)*";
 
 /// Kafka's messages have their facts early, and can go on for very long.
 const MAX_LENGTH: usize = 2_000;
 
-pub(super) struct Groups<'a>(Captures<'a>);
+pub(super) struct Groups<'a>(Vec<Captures<'a>>);
 
 impl Groups<'_> {
     pub(super) fn has(&self, name: &str) -> bool {
-        self.0.name(name).is_some()
+        self.0.iter().any(|groups| groups.name(name).is_some())
     }
 
     /// A group without its spaces, such as numbers between commas.
@@ -37,7 +32,7 @@ impl Groups<'_> {
     }
 
     pub(super) fn text(&self, name: &str) -> &str {
-        self.0.name(name).map_or("", |group| group.as_str())
+        self.0.iter().find_map(|groups| groups.name(name)).map_or("", |group| group.as_str())
     }
 
     pub(super) fn offset(&self, name: &str) -> u64 {
@@ -51,9 +46,9 @@ impl Groups<'_> {
 
 struct Patterns {
     /// Finds the words of all rows in one pass.
-    words: NFA,
+    words: DFA,
     /// A pattern is compiled when a line first needs it.
-    rows: Vec<(Row, OnceLock<Regex>)>,
+    rows: Vec<(Row, OnceLock<Pattern>)>,
 }
 
 static PATTERNS: LazyLock<Patterns> = LazyLock::new(|| {
@@ -67,28 +62,36 @@ static PATTERNS: LazyLock<Patterns> = LazyLock::new(|| {
         starts::STEPS.iter().map(|words| -> Row { (words, "", |_| Message::BrokerStarting) });
     let rows = rows.chain(starts::ROWS.iter().copied()).chain(steps);
     let rows = Vec::from_iter(rows.map(|row| (row, OnceLock::new())));
-    let words = NFA::new(rows.iter().map(|((words, ..), _)| words)).expect("the words are few");
+    let words = rows.iter().map(|((words, ..), _)| words);
+    let words = DFA::new(words).expect("the words are few");
     Patterns { words, rows }
 });
 
-static BROKER: LazyLock<Regex> = LazyLock::new(|| {
-    compile(
-        r"(?:broker=|Broker(?:LifecycleManager|Server)? id=|replicaId=|Thread controllerId=|\] on broker )(\d+)",
-    )
-});
-
 /// As Kafka, aiokafka and librdkafka name a partition, each after words that it needs.
-static PARTITIONS: LazyLock<[(&str, Regex); 3]> = LazyLock::new(|| {
+static PARTITIONS: LazyLock<[(&str, Pattern); 3]> = LazyLock::new(|| {
     [
-        ("artition", compile(r"[Pp]artition[ =]{P}")),
-        ("(topic='", compile(r"topic='(?<topic>[\w.-]+)', partition=(?<number>\d+)")),
-        ("[thrd:", compile(r" (?<topic>[\w.-]+) \[(?<number>\d+)\]")),
+        ("artition", Pattern::new(r"artition[ =]{P}")),
+        ("(topic='", Pattern::new(r"topic='(?<topic>[\w.-]+)', partition=(?<number>\d+)")),
+        ("[thrd:", Pattern::new(r" (?<topic>[\w.-]+) \[(?<number>\d+)\]")),
     ]
 });
 
-fn compile(pattern: &str) -> Regex {
-    Regex::new(&pattern.replace("{P}", PARTITION).replace("{L}", LIST).replace("{S}", SERVER))
-        .expect("a test compiles each pattern")
+/// The first broker that a line names as the one that logs it.
+fn broker(text: &str) -> Option<u32> {
+    const LABELS: [&str; 7] = [
+        "broker=",
+        "Broker id=",
+        "BrokerLifecycleManager id=",
+        "BrokerServer id=",
+        "replicaId=",
+        "Thread controllerId=",
+        "] on broker ",
+    ];
+    let bytes = text.as_bytes();
+    let mut numbers = (1..bytes.len())
+        .filter(|at| bytes[*at].is_ascii_digit() && matches!(bytes[at - 1], b'=' | b' '));
+    let start = numbers.find(|at| LABELS.iter().any(|label| text[..*at].ends_with(label)))?;
+    text[start..].split(|c: char| !c.is_ascii_digit()).next()?.parse().ok()
 }
 
 /// The indices of the rows whose words a text has.
@@ -118,7 +121,7 @@ impl Entry {
         rows.dedup();
         let (mut message, partition) = rows.into_iter().find_map(|index| {
             let ((_, pattern, reading), regex) = &PATTERNS.rows[index];
-            let groups = Groups(regex.get_or_init(|| compile(pattern)).captures(text)?);
+            let groups = Groups(regex.get_or_init(|| Pattern::new(pattern)).captures(text)?);
             Some((reading(&groups), groups.partition()))
         })?;
         // A warning or an error about a step of the start says more than that a broker starts.
@@ -148,7 +151,7 @@ impl Entry {
     pub(super) fn with_context(mut self, text: &str) -> Entry {
         let text = &text[..text.floor_char_boundary(MAX_LENGTH)];
         self.time = self.time.or_else(|| Timestamp::text_in(text));
-        self.broker = self.broker.or_else(|| BROKER.captures(text)?[1].parse().ok());
+        self.broker = self.broker.or_else(|| broker(text));
         self.partition = self.partition.or_else(|| {
             let mut patterns = PARTITIONS.iter().filter(|(words, _)| text.contains(words));
             patterns.find_map(|(_, regex)| Groups(regex.captures(text)?).partition())
@@ -166,7 +169,11 @@ mod tests {
         assert!(PATTERNS.rows.len() > 100);
         for (index, ((words, pattern, _), _)) in PATTERNS.rows.iter().enumerate() {
             assert!(candidates(words).any(|it| it == index), "{words}");
-            assert_eq!(compile(pattern).is_match(""), pattern.is_empty(), "{pattern}");
+            assert_eq!(
+                Pattern::new(pattern).captures("").is_some(),
+                pattern.is_empty(),
+                "{pattern}"
+            );
         }
     }
 }

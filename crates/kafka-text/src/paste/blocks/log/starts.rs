@@ -8,15 +8,15 @@ pub(super) const ROWS: &[Row] = &[
     ("] started", r"{S} started", |_| Message::Started),
     ("], started", r"{S} started", |_| Message::Started),
     // Only fetchers start at other times too.
-    ("]: Starting", r"INFO.*\[Replica(?:Fetcher|AlterLogDirs)[^\]]*\]: Starting", |_| {
+    ("]: Starting", r"INFO.*?\[Replica(?:Fetcher|AlterLogDirs)[^\]]*\]: Starting", |_| {
         Message::Routine
     }),
-    ("]: Starting", r"INFO.*\]: Starting(?:$| +\()", |_| Message::BrokerStarting),
+    ("]: Starting", r"INFO.*?\]: Starting(?:$| +\()", |_| Message::BrokerStarting),
     ("at path /brokers/ids/", r"Registered broker \d", |_| Message::BrokerStarting),
     (" logs in ", r"Loaded \d+ logs in ", |_| Message::BrokerStarting),
     // A new partition has these lines with offset 0.
     ("with initial high watermark", r"watermark [1-9]", |_| Message::BrokerStarting),
-    ("[LogLoader partition=", r"INFO.* offset [1-9]", |_| Message::BrokerStarting),
+    ("[LogLoader partition=", r"INFO.*? offset [1-9]", |_| Message::BrokerStarting),
 ];
 
 /// Words that identify a step without a pattern. Sources: Kafka 3.9.1 and 4.3.1, and logs of 4.4.0.

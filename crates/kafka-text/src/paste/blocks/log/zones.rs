@@ -179,7 +179,12 @@ impl ServerStarts {
 /// Brokers and Java clients log when they started (`AppInfoParser`).
 fn start_offset(line: &str, logged_at: i64) -> Option<i64> {
     const STEP: i64 = 15 * MINUTE;
-    let millis: i64 = line.split_once("Kafka startTimeMs: ")?.1.split(' ').next()?.parse().ok()?;
+    const LABEL: &str = "Kafka startTimeMs: ";
+    // `contains` is much faster than a search for the place.
+    if !line.contains(LABEL) {
+        return None;
+    }
+    let millis: i64 = line.split_once(LABEL)?.1.split(' ').next()?.parse().ok()?;
     let difference = logged_at - millis / 1_000;
     let delay = difference.rem_euclid(STEP);
     (delay < MINUTE && difference.abs() < 15 * HOUR).then_some(difference - delay)
