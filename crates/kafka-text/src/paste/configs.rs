@@ -45,7 +45,9 @@ pub(super) enum Owner {
 
 /// Whether a text has the heading of a topic's settings.
 pub(super) fn has_topic_data(text: &str) -> bool {
-    let mut after_headings = HEADINGS.iter().flat_map(|heading| text.split(heading).skip(1));
+    // `contains` is much faster than `split`.
+    let headings = HEADINGS.iter().filter(|heading| text.contains(**heading));
+    let mut after_headings = headings.flat_map(|heading| text.split(heading).skip(1));
     after_headings.any(|rest| rest.starts_with("topic"))
 }
 

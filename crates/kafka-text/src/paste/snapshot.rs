@@ -24,7 +24,7 @@ pub(super) fn is_in(text: &str) -> bool {
         let key = text[..start].strip_suffix('"').and_then(|it| it.trim_end().strip_suffix(':'));
         key.is_some_and(|key| key.trim_end().ends_with("\"format\""))
     };
-    text.match_indices(FORMAT).any(is_value)
+    text.contains(FORMAT) && text.match_indices(FORMAT).any(is_value)
 }
 
 impl Reader {
