@@ -100,8 +100,9 @@ fn stern_json(line: &str) -> Option<(String, String)> {
     Some((prefix, message))
 }
 
-/// `2026-12-28…`
-fn starts_with_date(text: &str) -> bool {
+/// Whether a text begins like `2026-12-28`.
+#[must_use]
+pub fn starts_with_date(text: &str) -> bool {
     matches!(text.as_bytes(), [b'2', _, _, _, b'-', _, _, b'-', ..])
 }
 

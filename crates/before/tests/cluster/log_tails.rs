@@ -123,10 +123,11 @@ fn a_tail_can_begin_on_any_byte() {
         {
             let log = log(prefix, time, message);
             let end = log.trim_end().rfind('\n').unwrap();
-            for start in (1..end).step_by(if prefix.is_empty() { 1 } else { 5 }) {
-                let report = restart(&snapshot, &log[start..]);
-                assert!(report.passes, "{}\n{}", &log[start..], report.headline);
-            }
+            let starts = (1..end).step_by(if prefix.is_empty() { 1 } else { 3 });
+            let failing = starts.filter(|start| !restart(&snapshot, &log[*start..]).passes);
+            let first_lines =
+                Vec::from_iter(failing.filter_map(|start| log[start..].lines().next()));
+            assert!(first_lines.is_empty(), "{first_lines:#?}");
         }
     }
 }
@@ -144,9 +145,13 @@ fn what_remains_of_a_fault_is_not_hidden() {
 
 #[test]
 fn a_remark_above_a_log_is_no_cut_line() {
-    for remark in
-        ["broker 3 is being replaced", "    disk 2 is slow (again)", "...", "Error: no answer"]
-    {
+    for remark in [
+        "broker 3 is being replaced",
+        "kafka-3:9092 - unplugged",
+        "    disk 2 is slow (again)",
+        "...",
+        "Error: no answer",
+    ] {
         assert_passes("healthy.json", &format!("{remark}\n[{OLD},100] {ROLLED}\n"), false);
     }
     let cut =

@@ -1,5 +1,6 @@
 //! The lines that are known to say nothing about a cluster's health. Any other line that is not read prevents an all-clear.
 
+use highwater_input::prefix::starts_with_date;
 use highwater_input::{is_fence, is_log, is_prompt};
 
 use super::blocks::is_name;
@@ -53,6 +54,10 @@ static NOISE_PHRASES: Phrases = Phrases::new(&[&[
 
 /// Whether a line is a prompt with its command, markup, or a message that tools print on any cluster.
 pub(super) fn is_noise(line: &str) -> bool {
+    // A log has millions of lines, and no other kind of noise begins with a date.
+    if starts_with_date(line.trim_start_matches('[')) {
+        return is_typed(line) || NOISE_PHRASES.occur_in(line);
+    }
     let words: Vec<&str> = line.split_ascii_whitespace().take(5).collect();
     let is_short_message = matches!(
         words[..],

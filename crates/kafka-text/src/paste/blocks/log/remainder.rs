@@ -129,7 +129,7 @@ impl Run {
         let shape = match Shape::of(line) {
             shape @ (Shape::Setting | Shape::Frame | Shape::Exception | Shape::Detail) => shape,
             _ if ends_frame(text) => Shape::Frame,
-            _ if ends_with_kafka_logger(text) || ends_logger_name(text) => Shape::LastLine,
+            _ if ends_with_kafka_logger(text) => Shape::LastLine,
             _ => Shape::Other,
         };
         let mut run = Run::new(line, shape);
@@ -137,7 +137,7 @@ impl Run {
         run.may_precede_settings = run.has_heading || ends_setting(text);
         // Docker's JSON ends with a time, and stern's with a name or with labels.
         let ends_json = text.ends_with('}') && !text.starts_with('{') && text.contains('"');
-        run.is_logged |= is_cut || ends_json || has_end_of_layout(text);
+        run.is_logged |= is_cut || ends_json || ends_logger_name(text) || has_end_of_layout(text);
         run
     }
 
@@ -274,6 +274,7 @@ fn ends_frame(text: &str) -> bool {
         && PLACES.iter().any(|place| text.contains(place))
         && !ends_with_kafka_logger(text)
         || text.strip_suffix(')').is_some_and(is_line_number)
+        || "more".ends_with(text)
         || text
             .strip_suffix(" more")
             .is_some_and(|rest| rest.ends_with(|c: char| c.is_ascii_digit()))
@@ -294,8 +295,10 @@ fn ends_logger_name(text: &str) -> bool {
 /// Whether a text has the last parts that a layout puts before a message, as in `0,118] INFO …` or `calLog:66 - …`.
 fn has_end_of_layout(text: &str) -> bool {
     let is_place = |(before, _): (&str, &str)| {
-        before.rsplit_once(':').is_some_and(|(_, number)| number.parse::<u16>().is_ok())
-            && !before.ends_with(' ')
+        let place = before.rsplit(' ').next().and_then(|word| word.split_once(':'));
+        place.is_some_and(|(class, line)| {
+            class.contains(char::is_uppercase) && line.parse::<u16>().is_ok()
+        })
     };
     routine::is_below_warning(text)
         || routine::has_warning(text)
