@@ -112,6 +112,11 @@ fn the_end_of_sterns_output_is_no_stop() {
 }
 
 #[test]
+fn a_topic_with_the_name_of_a_service_is_not_taken_for_a_prefix() {
+    assert!(!passes(&[&format!("billing | {IN_UTC}$ kafka-topics.sh --list\nbilling\n")]));
+}
+
+#[test]
 fn the_headings_of_compose_and_the_journal_pass() {
     for (heading, is_known) in [
         ("Attaching to kafka-1, kafka-2", true),

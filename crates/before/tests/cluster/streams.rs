@@ -40,6 +40,19 @@ fn a_snapshot_at_the_end_dates_the_lines_before_it() {
     assert!(said.contains("all.txt: Line 1002 reports a fault"), "{said}");
 }
 
+#[test]
+fn a_large_log_can_begin_inside_a_message() {
+    let settings =
+        "\tnode.id = 1\n\tunclean.leader.election.enable = false\n (kafka.server.KafkaConfig)\n";
+    for (start, expected) in
+        [(settings, "can be restarted"), ("\tat a.B.c(B.java:1)\n", "Line 1 (\"at a.B.c")]
+    {
+        let log = (start.to_owned() + &routine()).into_bytes();
+        let said = headline(&[Input::new("", &file("healthy.txt")), Input::streamed("a", &log)]);
+        assert!(said.contains(expected), "{said}");
+    }
+}
+
 /// A file that is emptied once so many bytes have been read.
 #[derive(Debug)]
 struct Rotated {

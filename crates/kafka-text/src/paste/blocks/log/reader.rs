@@ -133,8 +133,8 @@ impl<'a> Reader<'a> {
         {
             return Use::Other;
         }
-        // stern puts its prefix before an empty line too.
-        if text == self.source || self.other_positions.contains_key(text) {
+        // stern puts its prefix before an empty line too. A single word may be the name of a topic.
+        if (text == self.source || self.other_positions.contains_key(text)) && text.contains(' ') {
             return Use::Log;
         }
         if harmless::is_typed(text) {
