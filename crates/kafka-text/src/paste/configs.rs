@@ -42,14 +42,19 @@ pub(super) enum Owner {
 
 /// Whether a text has the heading of a topic's settings.
 pub(super) fn has_topic_data(text: &str) -> bool {
-    let mut after_headings = HEADINGS.iter().flat_map(|heading| text.split(heading).skip(1));
+    // `contains` is much faster than `split`.
+    let headings = HEADINGS.iter().filter(|heading| text.contains(**heading));
+    let mut after_headings = headings.flat_map(|heading| text.split(heading).skip(1));
     after_headings.any(|rest| rest.starts_with("topic"))
 }
 
 /// Splits a line in which the output of several commands was joined.
 pub(super) fn split_at_headings(line: &str) -> Vec<&str> {
     // An authorizer logs `resource = Topic:LITERAL:orders for request`.
-    if !line.contains(" for ") || is_log(line) && !super::has_topic_data(line) {
+    if !line.contains(" for ")
+        || is_log(line) && !super::has_topic_data(line)
+        || super::tool_messages::is_success(line.trim())
+    {
         return vec![line];
     }
     let starts = HEADINGS.iter().chain(&["Topic:"]).flat_map(|heading| line.match_indices(heading));

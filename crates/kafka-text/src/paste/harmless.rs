@@ -1,10 +1,14 @@
 //! The lines that are known to say nothing about a cluster's health. Any other line that is not read prevents an all-clear.
 
+use highwater_input::prefix::starts_with_date;
 use highwater_input::{is_fence, is_log, is_prompt};
 
+use super::blocks::is_name;
+use super::phrases::{Phrases, after_start};
 use super::routine::{has_kafka_logger, has_warning, suggests_fault};
+use super::tool_messages;
 
-/// How the messages of the JVM, shells, `ssh`, `kubectl`, Docker and Kafka's tools begin.
+/// How the messages of the JVM, shells, `ssh`, `kubectl`, Docker, `journalctl` and Kafka's tools begin.
 const NOISE_STARTS: &[&str] = &[
     "SLF4J",
     "log4j:WARN",
@@ -20,13 +24,6 @@ const NOISE_STARTS: &[&str] = &[
     "WARNING: Use --illegal-access",
     "WARNING: All illegal access",
     "WARNING: Due to limitations in metric names",
-    "Warning: --zookeeper is deprecated",
-    "Use --bootstrap-server instead",
-    "Created topic ",
-    "No partition reassignments found",
-    "Current partition replica assignment",
-    "Proposed partition reassignment configuration",
-    "Completed updating ",
     "Warning: Permanently added",
     "Last login: ",
     "egrep: warning: egrep is obsolescent",
@@ -37,6 +34,8 @@ const NOISE_STARTS: &[&str] = &[
     "What's next",
     "Try Docker Debug",
     "Learn more at https://docs.docker.com",
+    "-- Logs begin at ",
+    "-- Journal begins at ",
     "Welcome to ZooKeeper",
     "JLine support is",
     "WATCHER::",
@@ -45,17 +44,21 @@ const NOISE_STARTS: &[&str] = &[
 ];
 
 /// Warnings and errors about a tool's own set-up.
-const NOISE_PHRASES: &[&str] = &[
+static NOISE_PHRASES: Phrases = Phrases::new(&[&[
     "was supplied but isn't a known config",
     "were supplied but are not used yet",
     "Reconfiguration failed: No configuration found",
     "`version` is obsolete",
     "[warning][os,container]",
-];
+]]);
 
 /// Whether a line is a prompt with its command, markup, or a message that tools print on any cluster.
 pub(super) fn is_noise(line: &str) -> bool {
-    let words: Vec<&str> = line.split_whitespace().take(5).collect();
+    // A log has millions of lines, and no other kind of noise begins with a date.
+    if starts_with_date(line.trim_start_matches('[')) {
+        return is_typed(line) || NOISE_PHRASES.occur_in(line);
+    }
+    let words: Vec<&str> = line.split_ascii_whitespace().take(5).collect();
     let is_short_message = matches!(
         words[..],
         ["EOF" | "exit" | "logout"]
@@ -64,8 +67,8 @@ pub(super) fn is_noise(line: &str) -> bool {
             | ["Connecting", "to", _]
             | ["Connection", "to", _, "closed."]
             | ["==>", _, "<=="]
-// stern begins to follow a container.
-| ["+", _, "›", _] | ["+", _, _, "›", _]
+            // stern begins to follow a container.
+            | ["+", _, "›", _] | ["+", _, _, "›", _]
     );
     // The first of a prompt's two lines, in Git Bash and Starship.
     let is_directory = match words[..] {
@@ -79,8 +82,15 @@ pub(super) fn is_noise(line: &str) -> bool {
         || is_typed(line)
         || !line.contains(char::is_alphanumeric)
         || is_logger_name(line)
-        || NOISE_STARTS.iter().any(|start| line.starts_with(start))
-        || NOISE_PHRASES.iter().any(|phrase| line.contains(phrase))
+        || is_attaching(line)
+        || tool_messages::is_success(line)
+        || NOISE_STARTS.iter().any(|start| after_start(line, start).is_some())
+        || NOISE_PHRASES.occur_in(line)
+}
+
+/// `docker compose up` names the containers whose logs follow.
+fn is_attaching(line: &str) -> bool {
+    line.strip_prefix("Attaching to ").is_some_and(|names| names.split(", ").all(is_name))
 }
 
 /// The end of a message of several lines.
@@ -90,9 +100,14 @@ pub(super) fn is_logger_name(line: &str) -> bool {
 
 /// Stricter than [`is_prompt`]: librdkafka's log, kcat's messages, a percentage and a remark after `#` look like prompts too.
 pub(super) fn is_typed(line: &str) -> bool {
-    let Some(at) = line.find(['$', '#', '%', '❯', '➜', '>']).filter(|_| is_prompt(line)) else {
+    // Most lines have no sign of a prompt, and these searches are quicker than the one for all signs.
+    let has_sign = memchr::memchr3(b'$', b'#', b'%', line.as_bytes()).is_some()
+        || line.contains('>')
+        || !line.is_ascii();
+    if !has_sign || !is_prompt(line) {
         return false;
-    };
+    }
+    let Some(at) = line.find(['$', '#', '%', '❯', '➜', '>']) else { return false };
     let (before, rest) = line.split_at(at);
     let is_message = match rest.strip_prefix('%') {
         Some(command) => {

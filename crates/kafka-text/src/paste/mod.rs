@@ -21,6 +21,7 @@ mod kcat;
 mod nodes;
 mod other_lines;
 mod partitions;
+mod phrases;
 mod quorum;
 mod rates;
 mod reader;
@@ -32,6 +33,7 @@ mod stops;
 mod strimzi;
 #[doc(hidden)]
 pub mod throttles;
+mod tool_messages;
 mod topic_settings;
 mod topics;
 
