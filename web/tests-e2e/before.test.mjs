@@ -269,6 +269,37 @@ test("two snapshots say how long a replaced broker takes, and that a low throttl
   await headline(page, "the copy never finishes");
 });
 
+const transcript = (name) => readFileSync(fixture(`transcripts/${name}/in0.txt`), "utf8");
+
+test("the page answers whether a broker can be restarted, and nothing that is out of sync is green", async (t) => {
+  const page = await before(t, { text: describeCluster(3, 10) });
+  await page.getByLabel("Restart a").check();
+  await page.locator("#brokers").fill("1001");
+  await headline(page, "Broker 1001 can be restarted now");
+  assert.equal(await page.locator(".headline.safe").count(), 1);
+
+  await page.locator("#description").fill(transcript("out-of-sync"));
+  await page.locator("#brokers").fill("1");
+  await headline(page, "Do not restart broker 1 now");
+  await page.locator(".next", { hasText: "node 3" }).waitFor();
+  await page.getByLabel("No change").check();
+  await headline(page, /^(?!Do not restart broker 1 now)/);
+  assert.ok(!(await marked(page, "safe")).includes(3));
+  assert.equal(await page.locator(".headline.safe, [data-check=Replicas].safe").count(), 0);
+});
+
+test("a paste on a phone brings the answer onto the screen", async (t) => {
+  const page = await before(t, { width: 390, height: 664 });
+  await page.context().grantPermissions(["clipboard-read", "clipboard-write"]);
+  await page.evaluate((text) => navigator.clipboard.writeText(text), transcript("out-of-sync"));
+  await page.locator("#description").press("ControlOrMeta+v");
+  await headline(page, "writes");
+  await page.waitForFunction(() => {
+    const { top, bottom } = document.querySelector(".headline").getBoundingClientRect();
+    return top >= 0 && bottom <= innerHeight;
+  });
+});
+
 for (const [lang, width, height] of [["en", 390, 664], ["ko", 390, 664], ["en", 1366, 768]]) {
   test(`the headline and the checks fit the first screen, and a pressed broker stays in place (${lang}, ${width} px)`, async (t) => {
     const page = await before(t, { lang, width, height });

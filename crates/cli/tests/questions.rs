@@ -7,7 +7,7 @@ use std::process::Output;
 use crate::binary::{assert_fits, code, command, unwrapped};
 
 /// Each folder has its arguments in the released form. A phrase that begins with `!` must not occur in the whole answer.
-const CASES: [(&str, i32, &str); 25] = [
+const CASES: [(&str, i32, &str); 28] = [
     ("silent-broker", 1, "Broker 3 is listed as running, but does not fetch metadata"),
     ("silent-broker-snapshot", 1, "Do not restart broker 1 now"),
     ("silent-combined-node", 1, "Do not restart broker 2 now"),
@@ -37,6 +37,9 @@ const CASES: [(&str, i32, &str); 25] = [
     ("empty-broker", 0, "Broker 4 can be restarted now"),
     ("controller-down", 1, "Do not restart controller 102 now"),
     ("default-throttle", 0, "Broker 3 can be replaced now|!never finishes"),
+    ("log-tail", 0, "Broker 1 can be restarted now|!server.properties"),
+    ("stern-end", 0, "Broker 1 can be restarted now"),
+    ("verify-output", 0, "Broker 1 can be restarted now|!may report a fault"),
 ];
 
 fn folder(case: &str) -> PathBuf {
