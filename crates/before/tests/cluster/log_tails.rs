@@ -144,6 +144,19 @@ fn what_remains_of_a_fault_is_not_hidden() {
 }
 
 #[test]
+fn the_first_leader_of_a_new_partition_is_no_change_of_leader() {
+    for (position, passes) in
+        [("0 from offset 0", true), ("1 from offset 0", false), ("0 from offset 7", false)]
+    {
+        let log = format!(
+            "[{NEW},100] INFO [Broker id=3] Follower a-0 starts at leader epoch {position} with high watermark 0.\n\
+             [{NEW},100] INFO Truncating partition a-0 with TruncationState(offset=0, completed=true)\n"
+        );
+        assert_passes("healthy.json", &log, passes);
+    }
+}
+
+#[test]
 fn a_remark_above_a_log_is_no_cut_line() {
     for remark in [
         "broker 3 is being replaced",

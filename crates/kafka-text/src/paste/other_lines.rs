@@ -108,6 +108,10 @@ impl OtherLines {
                 self.note(Doubt::LoggedLeaderChange(Quote::new(line, text)))
             }
             Message::LogCreated => _ = self.created.insert(partition.clone()),
+            // A tail can begin after the creation of the log.
+            Message::BecameFollower { .. } if text.contains(" leader epoch 0 from offset 0 ") => {
+                self.created.insert(partition.clone());
+            }
             // A follower does this whenever it starts to fetch from a leader.
             Message::Truncating { .. } if !self.created.contains(partition) => {
                 self.note(Doubt::LoggedLeaderChange(Quote::new(line, text)))
