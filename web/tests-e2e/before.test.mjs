@@ -269,7 +269,7 @@ test("two snapshots say how long a replaced broker takes, and that a low throttl
   await headline(page, "the copy never finishes");
 });
 
-const transcript = (name) => readFileSync(fixture(`transcripts/${name}/in0.txt`), "utf8");
+const transcript = (name) => readFileSync(fixture(`transcripts/${name}/in0.json`), "utf8");
 
 test("the page answers whether a broker can be restarted, and nothing that is out of sync is green", async (t) => {
   const page = await before(t, { text: describeCluster(3, 10) });
@@ -282,7 +282,7 @@ test("the page answers whether a broker can be restarted, and nothing that is ou
   await page.locator("#brokers").fill("1");
   await headline(page, "Do not restart broker 1 now");
   await page.locator(".next", { hasText: "node 3" }).waitFor();
-  await page.getByLabel("No change").check();
+  await page.getByLabel("None", { exact: true }).check();
   await headline(page, /^(?!Do not restart broker 1 now)/);
   assert.ok(!(await marked(page, "safe")).includes(3));
   assert.equal(await page.locator(".headline.safe, [data-check=Replicas].safe").count(), 0);

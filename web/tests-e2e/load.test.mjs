@@ -28,7 +28,8 @@ test("a copy that never ends names its limit, and undo takes back one slider", a
   const { page } = await open(t, { path: "" });
   await reader.fail(page, "disk-dies");
   await reader.shape(page, { "load-2": true, producers: 7, "write-rate": 6 });
-  await shows(page, "copies", /never catches up. The network of broker \d leaves it 50 MB\/s/);
+  // Two followers and the consumer share the leader's 100 MB/s.
+  await shows(page, "copies", /never catches up. The network of broker \d leaves it 33.3 MB\/s, while 50 MB\/s are written/);
   await reader.shape(page, { "write-rate": 7 });
   await page.getByText("even without a failure").first().waitFor();
   await click(page, "undo");
