@@ -11,6 +11,7 @@ use highwater_scenario::Settings;
 use highwater_scenario::near::similar;
 use highwater_scenario::settings::{Kind, Row, Setting};
 
+use crate::before::QUESTIONS;
 use crate::source;
 
 const NPM_COMMANDS: [&str; 5] = ["html", "render", "assets", "markdown", "blog-script"];
@@ -76,9 +77,11 @@ fn add_tip(error: &mut Error, tip: String) {
     error.insert(ContextKind::Suggested, ContextValue::StyledStrs(vec![tip.into()]));
 }
 
-/// The command line for a scenario or a file that was given without a command.
+/// The command line for a question, a scenario or a file that was given without a command.
 fn call_for_operand(operand: &str) -> Option<String> {
-    if scenario_names().any(|name| name == operand) {
+    if QUESTIONS.contains(&operand) {
+        Some(format!("highwater before {operand}"))
+    } else if scenario_names().any(|name| name == operand) {
         Some(format!("highwater run {operand}"))
     } else if Path::new(operand).is_file() {
         Some(source::call_for_file(operand))
@@ -120,7 +123,7 @@ fn setting_tip(argument: &str, command: &Command) -> Option<String> {
         Some(flag) if is_exact => {
             Some(format!("`{}` does not take '--{flag}'", command.get_name()))
         }
-        None if name.contains('.') => {
+        None if written.contains(['.', '-']) && name.contains('.') => {
             Some(format!("{name} has no flag; set it in a scenario file"))
         }
         _ => None,

@@ -37,7 +37,7 @@ const CASES: [(&str, i32, &str); 28] = [
     ("empty-broker", 0, "Broker 4 can be restarted now"),
     ("controller-down", 1, "Do not restart controller 102 now"),
     ("default-throttle", 0, "Broker 3 can be replaced now|!never finishes"),
-    ("log-tail", 0, "Broker 1 can be restarted now|!server.properties"),
+    ("log-tail", 0, "Broker 1 can be restarted now|brokers 3 (kafka-topics.sh)"),
     ("stern-end", 0, "Broker 1 can be restarted now"),
     ("verify-output", 0, "Broker 1 can be restarted now|!may report a fault"),
 ];
@@ -138,6 +138,7 @@ fn a_mistaken_question_is_never_answered() {
         ("--describe in0.json --restart 1,2", "`--down`"),
         ("restrat 1 in0.json", "`highwater before restart`"),
         ("--kafka 4.1 replace 1 in0.json", "`highwater before replace`"),
+        ("restart 1 2 in0.json", "A question takes one node id"),
         ("restart 1", "<FILE>"),
         ("restart 1 in0.json --replace 2", "--replace"),
         ("restart 7 in0.json", "node 7 has no replicas, and is neither a voter nor an observer"),

@@ -25,6 +25,8 @@ pub(super) struct Change {
     pub(super) down: Vec<u32>,
     /// Brokers of the plan that the input doesn't mention.
     pub(super) absent: Vec<u32>,
+    /// Whether a topic's `min.insync.replicas` may go down to 1. That adds risk only with two faults.
+    pub(super) allows_single_copy: bool,
 }
 
 impl Change {
@@ -68,9 +70,20 @@ impl Change {
         let (down, mut absent): (Vec<u32>, Vec<u32>) =
             named.into_iter().partition(|id| !model.may_run(*id));
         absent.retain(|id| {
-            model.brokers.get(id).is_none_or(|node| !node.is_seen && node.replicas == 0)
+            !model.quorum.observers.contains(id)
+                && model.brokers.get(id).is_none_or(|node| !node.is_seen && node.replicas == 0)
         });
-        Ok(Change { instances, targets, ruled_out, precautions: BTreeMap::new(), down, absent })
+        let allows_single_copy = matches!(planned, PlannedChange::MinInsyncReplicas(1))
+            && model.topics.iter().any(|topic| topic.settings.min_isr != [1]);
+        Ok(Change {
+            instances,
+            targets,
+            ruled_out,
+            precautions: BTreeMap::new(),
+            down,
+            absent,
+            allows_single_copy,
+        })
     }
 
     /// Adds the cases for the racks, so that too much work is refused before any of it is done.

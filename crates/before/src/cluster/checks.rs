@@ -132,7 +132,9 @@ impl Analysis {
             CheckName::Replicas => {
                 let is_unhealthy = self.tolerated_groups(check).next().is_some()
                     || model.brokers.values().any(|node| node.state != BrokerState::Up)
-                    || self.change.as_ref().is_some_and(|change| !change.absent.is_empty());
+                    || self.change.as_ref().is_some_and(|change| {
+                        change.allows_single_copy || !change.absent.is_empty()
+                    });
                 has_passed && is_unhealthy
             }
             CheckName::Quorum => {

@@ -15,6 +15,7 @@ mod log_prefixes;
 mod log_tails;
 mod logs;
 mod metadata_logs;
+mod next_actions;
 mod pastes;
 mod playground;
 mod properties;

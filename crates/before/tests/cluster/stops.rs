@@ -64,3 +64,66 @@ fn the_order_of_files_does_not_date_a_command() {
         }
     }
 }
+
+#[test]
+fn a_command_of_another_form_outdates_the_description_above_it() {
+    let healthy = file("healthy.txt");
+    for (command, passes) in [
+        (
+            "ansible kafka-3 -b -m service -a 'name=confluent-server state=stopped' > /dev/null",
+            false,
+        ),
+        ("ansible kafka-3 -m systemd -a 'name=kafka state=restarted'", false),
+        ("ansible-playbook site.yml", false),
+        ("aws ec2 stop-instances --instance-ids i-0a", false),
+        ("aws kafka reboot-broker --broker-ids 3", false),
+        ("docker compose up -d --force-recreate kafka-3", false),
+        ("./restart-broker.sh 3", false),
+        ("bin/kafka-rolling.sh", false),
+        ("salt kafka-3 service.stop kafka", false),
+        ("terraform apply -auto-approve", false),
+        ("terraform plan", true),
+        ("cd ~/rolling-restart", true),
+        ("vim restart-broker.sh", true),
+        ("date > before-restart.txt", true),
+        ("kafka-get-offsets.sh --topic bus-stop", true),
+    ] {
+        let line = format!("[ops@bastion rolling-upgrade]$ {command}\n");
+        assert_eq!(
+            answer(&[&format!("{healthy}{line}")], json!({"restart": 1})).1,
+            Some(passes),
+            "{command}"
+        );
+        assert_eq!(
+            answer(&[&format!("{line}{healthy}")], json!({"restart": 1})).1,
+            Some(true),
+            "{command}"
+        );
+    }
+}
+
+#[test]
+fn only_pods_that_have_been_ready_for_some_time_pass() {
+    let pods = "$ date\nMon Jan  4 17:40:12 UTC 2027\n$ kafka-consumer-groups.sh --bootstrap-server b:9092 --list\nbilling\n\
+        $ kubectl -n kafka get pods\nNAME READY STATUS RESTARTS AGE\nkafka-1 1/1 Running 0 12d\n";
+    for (row, passes) in [
+        ("kafka-2 2/2 Running 3 (2d4h ago) 12d", true),
+        ("kafka-2 1/1 Running 0 40s", false),
+        ("kafka-2 1/1 Running 1 (2m5s ago) 12d", false),
+        ("kafka-2 0/1 Running 0 12d", false),
+        ("kafka-2 1/1 Terminating 0 12d", false),
+        ("kafka-2 0/1 CrashLoopBackOff 9 (40s ago) 12d", false),
+    ] {
+        let expected = if passes {
+            "can be restarted"
+        } else {
+            "(\"kafka-2 |may report a fault|!topics may be missing"
+        };
+        assert_answer(
+            &format!("{}{pods}{row}\n", file("healthy.txt")),
+            json!({"restart": 1}),
+            Some(passes),
+            expected,
+        );
+    }
+}

@@ -182,7 +182,7 @@ pub(super) struct SharedArgs {
 }
 
 /// The names of the commands, for suggestions.
-pub(super) const QUESTIONS: [&str; 4] = ["restart", "replace", "reassign", "set"];
+pub(crate) const QUESTIONS: [&str; 4] = ["restart", "replace", "reassign", "set"];
 
 #[derive(Clone, Copy)]
 pub(super) enum Question<'a> {

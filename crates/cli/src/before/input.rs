@@ -59,7 +59,12 @@ fn open(name: &str) -> Result<Box<dyn Source>, CommandResult> {
             if error.kind() == ErrorKind::NotFound
                 && let [question, ..] = similar(name, QUESTIONS)[..] =>
         {
-            format!("{error}. To ask a question, begin with `highwater before {question}`")
+            format!(
+                "{error}. To ask a question, begin with `highwater before {question}` and put the options after it"
+            )
+        }
+        Err(error) if error.kind() == ErrorKind::NotFound && name.parse::<u32>().is_ok() => {
+            format!("{error}. A question takes one node id; name nodes that are down with `--down`")
         }
         Err(error) => error.to_string(),
     };

@@ -20,7 +20,7 @@ use highwater_phrase::{Lang, checks};
 use crate::outcome::{CommandResult, Exit};
 use crate::output::ProgressLine;
 use crate::wrap;
-pub(crate) use args::BeforeArgs;
+pub(crate) use args::{BeforeArgs, QUESTIONS};
 use args::{Question, Request, SharedArgs};
 
 pub(crate) fn before(before: &BeforeArgs) -> Result<CommandResult, CommandResult> {

@@ -104,10 +104,11 @@ fn of_command(command: &str) -> Vec<Change> {
 
 /// The change that a tool's message confirms.
 fn of_confirmation(text: &str) -> Option<Change> {
-    const OF_PARTITIONS: [&str; 7] = [
+    const OF_PARTITIONS: [&str; 8] = [
         "Successfully started partition reassignment",
         "Successfully started reassignment of partitions",
         "Successfully started moving log directory",
+        "Successfully started log directory move",
         "Successfully cancelled",
         "Successfully completed leader election (UNCLEAN)",
         "Adding partitions succeeded",
@@ -123,6 +124,8 @@ fn of_confirmation(text: &str) -> Option<Change> {
             Some((_, topic)) => Some(Change::TopicSetting { topic: name(topic), set: None }),
             None => rest.contains(" broker").then_some(Change::Partitions),
         }
+    } else if let Some(rest) = text.strip_prefix("Updated config for topic ") {
+        Some(Change::TopicSetting { topic: name(rest), set: None })
     } else if text.starts_with("Added controller ")
         || text.starts_with("Removed ") && text.contains(" KRaft controller ")
     {

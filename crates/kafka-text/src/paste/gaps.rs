@@ -2,12 +2,14 @@
 
 use highwater_input::{is_log, is_prompt};
 
+use super::status_lines::is_pod;
+
 /// Whether a line reports that a tool failed or was killed.
 pub(super) fn is_failure(line: &str) -> bool {
     const STARTS: [&str; 5] = ["^C", "Error", "error:", "Exception in", "% ERROR"];
     !line.starts_with("Error: JMX") && STARTS.iter().any(|start| line.starts_with(start))
         || line.contains("ERROR") && line.contains("Exception")
-        || !is_log(line) && (is_exception(line) || is_abnormal_exit(line))
+        || !is_log(line) && (is_exception(line) || is_abnormal_exit(line) && !is_pod(line))
 }
 
 /// `org.apache.kafka.common.errors.TimeoutException: …`, with or without its package.

@@ -6,7 +6,7 @@ use highwater_input::{is_fence, is_log, is_prompt};
 use super::blocks::is_name;
 use super::phrases::{Phrases, after_start};
 use super::routine::{has_kafka_logger, has_warning, suggests_fault};
-use super::tool_messages;
+use super::{status_lines, tool_messages};
 
 /// How the messages of the JVM, shells, `ssh`, `kubectl`, Docker, `journalctl` and Kafka's tools begin.
 const NOISE_STARTS: &[&str] = &[
@@ -83,6 +83,7 @@ pub(super) fn is_noise(line: &str) -> bool {
         || !line.contains(char::is_alphanumeric)
         || is_logger_name(line)
         || is_attaching(line)
+        || status_lines::is_healthy(line)
         || tool_messages::is_success(line)
         || NOISE_STARTS.iter().any(|start| after_start(line, start).is_some())
         || NOISE_PHRASES.occur_in(line)

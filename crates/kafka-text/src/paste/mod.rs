@@ -29,6 +29,7 @@ mod routine;
 mod sizes;
 mod snapshot;
 mod snapshot_time;
+mod status_lines;
 mod stops;
 mod strimzi;
 #[doc(hidden)]

@@ -5,6 +5,7 @@ use std::collections::BTreeMap;
 
 use highwater_input::{is_log, is_noise, is_prompt, strip_markup, unquote};
 
+use super::blocks::is_name;
 use super::configs::{self, Owner};
 use super::gaps::is_stack_frame;
 use super::inventory::{ClusterFact, Rate, Throttle};
@@ -226,6 +227,7 @@ impl Reader {
             self.skip(text, SkipReason::Gap);
         } else if is_connection_error
             || self.stops.is_echo(self.line, text)
+            || self.is_listed_group(text)
             || is_stack_frame(text) && self.above().is_some()
         {
             self.skip(text, SkipReason::Noise);
@@ -249,6 +251,12 @@ impl Reader {
             return self.end_record();
         }
         Ok(())
+    }
+
+    fn is_listed_group(&self, text: &str) -> bool {
+        self.command.contains("kafka-consumer-groups")
+            && self.command.contains(" --list")
+            && is_name(text)
     }
 
     fn is_unexplained_list(&self) -> bool {

@@ -217,6 +217,7 @@ impl Analysis {
         one_line([
             about(lang, &change.down, text::plan_names_down),
             about(lang, &change.absent, text::plan_names_absent),
+            change.allows_single_copy.then(|| highwater_phrase::checks::single_copy(lang)),
         ])
     }
 

@@ -39,6 +39,64 @@ const OPTIONS_WITH_VALUE: &[&str] = &[
     "-s",
 ];
 
+/// Parts of the names of scripts, playbooks, modules and cloud commands that stop or restart something.
+const DISRUPTIONS: &[&str] = &[
+    "bounce",
+    "deallocate",
+    "decommission",
+    "destroy",
+    "drain",
+    "evict",
+    "kill",
+    "maintenance",
+    "poweroff",
+    "reboot",
+    "recreate",
+    "redeploy",
+    "reset",
+    "restart",
+    "restarted",
+    "roll",
+    "rolling",
+    "shutdown",
+    "stop",
+    "stopped",
+    "suspend",
+    "terminate",
+    "upgrade",
+];
+/// Programs that apply a configuration whose content is not in the command.
+const DEPLOYMENTS: &[&[&str]] = &[
+    &["ansible-playbook"],
+    &["argocd", "sync"],
+    &["chef-client"],
+    &["flux", "reconcile"],
+    &["pulumi", "up"],
+    &["puppet", "agent"],
+    &["salt", "state.apply"],
+    &["terraform", "apply"],
+];
+/// Programs whose arguments are only files, topics or text.
+const READERS: &[&str] = &[
+    "cat",
+    "cd",
+    "echo",
+    "export",
+    "head",
+    "highwater",
+    "jq",
+    "kafkacat",
+    "kcat",
+    "less",
+    "logs",
+    "ls",
+    "nano",
+    "tail",
+    "tee",
+    "vi",
+    "vim",
+];
+
 #[derive(Clone, Copy, PartialEq)]
 pub(super) enum Effect {
     Stop,
@@ -109,13 +167,44 @@ pub(super) fn of(line: &str) -> Vec<(Effect, Target)> {
         let words = program.split([' ', '\t', '"', '\'']).filter(|word| !["", "\\"].contains(word));
         let words = Vec::from_iter(words.take_while(|word| !word.ends_with("grep")));
         host = ssh_host(&words).unwrap_or(host);
-        if let Some((effect, names)) = action(&words) {
+        let known = action(&words);
+        if known.as_ref().is_none_or(|(effect, _)| *effect == Effect::Start) && may_disrupt(&words)
+        {
+            actions.push((Effect::Unknown, Target { host: host.to_owned(), name: Name::All }));
+        }
+        if let Some((effect, names)) = known {
             actions.extend(
                 names.into_iter().map(|name| (effect, Target { host: host.to_owned(), name })),
             );
         }
     }
     actions
+}
+
+/// Whether a command of no known form may stop a broker, as `aws ec2 stop-instances` and `./restart-broker.sh` do.
+fn may_disrupt(words: &[&str]) -> bool {
+    let after_prompt =
+        words.iter().take(4).position(|word| word.ends_with(['$', '#', '%', '>', '❯']));
+    let words = &words[after_prompt.map_or(0, |prompt| prompt + 1)..];
+    let names = words.iter().filter_map(|word| word.rsplit('/').next());
+    let names = Vec::from_iter(names.take_while(|name| !name.starts_with(['>', '#'])));
+    let names_disruption =
+        |name: &&str| name.split(['-', '_', '.', '=', ':']).any(|part| DISRUPTIONS.contains(&part));
+    // The arguments of Kafka's tools are read as changes, and can continue on further lines.
+    let takes_names = |name: &&str| {
+        READERS.contains(name)
+            || name.starts_with("kafka-") && name.ends_with(".sh") && !names_disruption(name)
+            || [
+                "--bootstrap-server",
+                "--topic",
+                "--group",
+                "--entity-name",
+                "--reassignment-json-file",
+            ]
+            .contains(name)
+    };
+    names.iter().take_while(|name| !takes_names(name)).any(names_disruption)
+        || DEPLOYMENTS.iter().any(|command| command.iter().all(|word| names.contains(word)))
 }
 
 /// `ops@kafka-3:~$`
