@@ -237,16 +237,10 @@ impl Analysis {
         });
 
         let volumes = Volumes::new(&model);
-        let mut adviser = Adviser::new(&model, &mut simulator, &groups, &volumes);
-        let mut advice = Vec::new();
-        for topic in 0..model.topics.len() {
-            advice.extend(adviser.advise(topic));
-            advance((70, 100), topic, model.topics.len());
-        }
         let no_plan = BTreeMap::new();
         let running = Copies::new(&model, Task::Running, &no_plan);
         let current_spaces = volumes.spaces(&model, &running, &[]);
-        let proposals = proposals::combine(&model, &volumes, &mut advice, running.arrivals.clone());
+        let arrivals = running.arrivals.clone();
         let (asked, copies) = match (&change, options.replace) {
             (Some(change), _) if change.targets.is_empty() => (Asked::Change, running),
             (Some(change), _) => (Asked::Change, Copies::new(&model, Task::Plan, &change.targets)),
@@ -265,7 +259,7 @@ impl Analysis {
         };
         let copied = CheckedCopies { spaces: volumes.spaces(&model, &copies, &[]), copies };
         let restarts = Copies::of_restarts(&model);
-        Ok(Analysis {
+        let mut analysis = Analysis {
             model,
             simulator,
             quorum,
@@ -277,8 +271,28 @@ impl Analysis {
             current_spaces,
             restarts,
             groups,
-            advice,
-            proposals,
-        })
+            advice: Vec::new(),
+            proposals: Vec::new(),
+        };
+        if !options.is_brief || analysis.may_answer_with_advice() {
+            let Analysis { model, simulator, groups, volumes, advice, .. } = &mut analysis;
+            let mut adviser = Adviser::new(model, simulator, groups, volumes);
+            for topic in 0..model.topics.len() {
+                advice.extend(adviser.advise(topic));
+                advance((70, 100), topic, model.topics.len());
+            }
+            analysis.proposals = proposals::combine(model, volumes, advice, arrivals);
+        }
+        Ok(analysis)
+    }
+
+    /// Whether the headline or the next action can depend on the advice. After a yes, the next action is the planned change.
+    /// After a no, an unhealthy broker comes before any advice.
+    fn may_answer_with_advice(&self) -> bool {
+        if self.passes() {
+            self.asked == Asked::State
+        } else {
+            self.model.brokers.values().all(|node| node.state == BrokerState::Up)
+        }
     }
 }

@@ -50,6 +50,9 @@ pub struct Options {
     /// That of a replaced broker, and of those for which the text has none.
     #[doc(hidden)]
     pub free_space: Option<String>,
+    /// Only the headline, the checks and the next action are needed. Recommendations take most of the time, and may be left out.
+    #[doc(hidden)]
+    pub is_brief: bool,
 }
 
 impl Options {

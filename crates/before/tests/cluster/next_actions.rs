@@ -48,3 +48,27 @@ fn lowering_the_minimum_to_1_is_a_warning() {
         assert_eq!(replicas.evidence[0].contains("single copy"), status == CheckStatus::Warning);
     }
 }
+
+#[test]
+fn a_brief_analysis_has_the_same_answer() {
+    let mut without_advice = 0;
+    for (minimum, state) in
+        [(1, "1,2,3/1,2,3"), (1, "1,2,3/1,2"), (3, "1,2,3/1,2,3"), (2, "1,2/1"), (1, "1/1")]
+    {
+        let text = topic("orders", minimum, &[state]) + &topic("clicks", 2, &["1,2,3/1,2,3"]);
+        for mut options in
+            [json!({}), json!({"restart": 1}), json!({"replace": 2}), json!({"setMinIsr": 2})]
+        {
+            let whole = report(&text, options.clone());
+            options["isBrief"] = true.into();
+            let brief = report(&text, options);
+            without_advice +=
+                usize::from(brief.recommendations.len() < whole.recommendations.len());
+            assert_eq!(
+                (brief.headline, brief.checks, brief.next),
+                (whole.headline, whole.checks, whole.next)
+            );
+        }
+    }
+    assert!(without_advice > 5, "{without_advice}");
+}

@@ -121,6 +121,7 @@ fn options(&Request { question, args, .. }: &Request<'_>) -> Result<Options, Com
     options.racks = args.racks.join(" ");
     options.controllers = args.controllers.clone().or(args.separate_controllers.then(Vec::new));
     options.down.clone_from(&args.down);
+    options.is_brief = !args.all && !args.json && args.out.is_none();
     Ok(options)
 }
 

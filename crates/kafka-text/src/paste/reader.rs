@@ -19,7 +19,7 @@ use super::strimzi::Resources;
 use super::topics::{self, Record};
 use super::{
     MAX_PARTITIONS, MAX_SKIPPED, Parsed, Paste, PastedTopic, SkipReason, SkippedLine,
-    count_line_breaks, error, excerpt,
+    count_line_breaks, error, excerpt, tool_messages,
 };
 use super::{gaps, harmless, rates, sizes};
 use crate::described::{DescribedTopic, Limit, Wanted};
@@ -247,7 +247,12 @@ impl Reader {
             self.skip(text, SkipReason::Unrecognized);
             return self.end_record();
         } else {
-            self.skip_other(text, SkipReason::Unrecognized);
+            let reason = if tool_messages::is_success(text) {
+                SkipReason::Noise
+            } else {
+                SkipReason::Unrecognized
+            };
+            self.skip_other(text, reason);
             return self.end_record();
         }
         Ok(())
