@@ -5,6 +5,7 @@ use std::collections::BTreeMap;
 
 use highwater_input::{is_log, is_noise, is_prompt, strip_markup, unquote};
 
+use super::blocks::is_name;
 use super::configs::{self, Owner};
 use super::gaps::is_stack_frame;
 use super::inventory::{ClusterFact, Rate, Throttle};
@@ -18,7 +19,7 @@ use super::strimzi::Resources;
 use super::topics::{self, Record};
 use super::{
     MAX_PARTITIONS, MAX_SKIPPED, Parsed, Paste, PastedTopic, SkipReason, SkippedLine,
-    count_line_breaks, error, excerpt,
+    count_line_breaks, error, excerpt, tool_messages,
 };
 use super::{gaps, harmless, rates, sizes};
 use crate::described::{DescribedTopic, Limit, Wanted};
@@ -226,6 +227,7 @@ impl Reader {
             self.skip(text, SkipReason::Gap);
         } else if is_connection_error
             || self.stops.is_echo(self.line, text)
+            || self.is_listed_group(text)
             || is_stack_frame(text) && self.above().is_some()
         {
             self.skip(text, SkipReason::Noise);
@@ -245,10 +247,21 @@ impl Reader {
             self.skip(text, SkipReason::Unrecognized);
             return self.end_record();
         } else {
-            self.skip_other(text, SkipReason::Unrecognized);
+            let reason = if tool_messages::is_success(text) {
+                SkipReason::Noise
+            } else {
+                SkipReason::Unrecognized
+            };
+            self.skip_other(text, reason);
             return self.end_record();
         }
         Ok(())
+    }
+
+    fn is_listed_group(&self, text: &str) -> bool {
+        self.command.contains("kafka-consumer-groups")
+            && self.command.contains(" --list")
+            && is_name(text)
     }
 
     fn is_unexplained_list(&self) -> bool {
