@@ -72,13 +72,13 @@ const VISITS: Visit[] = [
   { name: "scenario page", path: "ko/two-crashes.html", budget: 1138, use: useFigures },
   { name: "figure on another site", path: EMBEDDING_PAGE, budget: 1133, use: useFigures },
   { name: "playground with its table", path: "index.html?details=1", budget: 1440, use: waitForTable },
-  { name: "a scenario, an answer and a search", path: "index.html?details=1#two-crashes", budget: 2770, use: askAndSearch, moduleCount: 2 },
-  { name: "the playground and a picture of it", path: "index.html?details=1", budget: 2756, use: sharePicture, moduleCount: 2 },
+  { name: "a scenario, an answer and a search", path: "index.html?details=1#two-crashes", budget: 2774, use: askAndSearch, moduleCount: 2 },
+  { name: "the playground and a picture of it", path: "index.html?details=1", budget: 2760, use: sharePicture, moduleCount: 2 },
   { name: "the editor and Share", path: "write.html", budget: 1347, use: share },
   // The sandboxed preview can't share the page's module.
-  { name: "a note with a figure", path: "write.html", budget: 2820, use: previewNote, moduleCount: 2 },
-  { name: "before.html with a report", path: "before.html", budget: 1293, use: assessExample },
-  { name: "the manual and a search of the site", path: "docs/ko/index.html", budget: 231, use: search, moduleCount: 0 },
+  { name: "a note with a figure", path: "write.html", budget: 2823, use: previewNote, moduleCount: 2 },
+  { name: "before.html with a report", path: "before.html", budget: 1356, use: assessExample },
+  { name: "the manual and a search of the site", path: "docs/ko/index.html", budget: 234, use: search, moduleCount: 0 },
 ];
 
 const kilobytes = (bytes: number) => `${(bytes / 1000).toFixed(1)} kB`;

@@ -127,7 +127,7 @@ impl Analysis {
             faults.retain(|kind| *kind != excluded);
         }
         let versions = versions::allowed(&paste, options, change.is_some())?;
-        model::typed::add_options(&mut paste.inventory, options)?;
+        Model::add_options(&mut paste.inventory, options)?;
         let mut model = Model::new(paste, options, &versions)?;
         model.take_down(&options.down);
         model.load = load::Load::new(&model, options, directories)?;

@@ -9,7 +9,7 @@ mod racks;
 mod reliability;
 mod silent_brokers;
 pub(super) mod throttles;
-pub(super) mod typed;
+mod typed;
 mod undescribed;
 mod volumes;
 

@@ -10,34 +10,6 @@ use crate::cluster::versions::{may_be_same_release, may_use_mode, typed_mode};
 use crate::cluster::{Error, Options};
 use crate::objection::MAX_CLUSTER_SIZE;
 
-pub(in crate::cluster) fn add_options(
-    inventory: &mut Inventory,
-    options: &Options,
-) -> Result<(), Error> {
-    let mut add = |name, fact| {
-        let line = inventory.add_origin(Origin::Option(name));
-        inventory.add_cluster(line, fact);
-    };
-    if let Some(ids) = &options.controllers {
-        let name = if ids.is_empty() { "--separate-controllers" } else { "--controllers" };
-        add(name, ClusterFact::Voters(ids.iter().copied().collect()));
-    }
-    if let Some(version) = &options.kafka {
-        add("--kafka", ClusterFact::Version(version.clone()));
-    }
-    if let Some(mode) = typed_mode(options)? {
-        add(
-            if options.metadata.is_some() { "--metadata" } else { "--kafka" },
-            ClusterFact::Mode(mode),
-        );
-    }
-    let line = inventory.add_origin(Origin::Option("--racks"));
-    for (id, rack) in racks(&options.racks)? {
-        inventory.add_broker(id, line, BrokerFact::Rack(rack));
-    }
-    Ok(())
-}
-
 /// Reads `1=a,2=b` or `1,2=a 3,4=b`.
 fn racks(typed: &str) -> Result<Vec<(u32, String)>, Error> {
     let typed = highwater_input::clean(typed)
@@ -66,6 +38,34 @@ fn racks(typed: &str) -> Result<Vec<(u32, String)>, Error> {
 }
 
 impl Model {
+    pub(in crate::cluster) fn add_options(
+        inventory: &mut Inventory,
+        options: &Options,
+    ) -> Result<(), Error> {
+        let mut add = |name, fact| {
+            let line = inventory.add_origin(Origin::Option(name));
+            inventory.add_cluster(line, fact);
+        };
+        if let Some(ids) = &options.controllers {
+            let name = if ids.is_empty() { "--separate-controllers" } else { "--controllers" };
+            add(name, ClusterFact::Voters(ids.iter().copied().collect()));
+        }
+        if let Some(version) = &options.kafka {
+            add("--kafka", ClusterFact::Version(version.clone()));
+        }
+        if let Some(mode) = typed_mode(options)? {
+            add(
+                if options.metadata.is_some() { "--metadata" } else { "--kafka" },
+                ClusterFact::Mode(mode),
+            );
+        }
+        let line = inventory.add_origin(Origin::Option("--racks"));
+        for (id, rack) in racks(&options.racks)? {
+            inventory.add_broker(id, line, BrokerFact::Rack(rack));
+        }
+        Ok(())
+    }
+
     /// Without a planned change, another release or mode is a preview of an upgrade.
     pub(super) fn against_options(&self, options: &Options) -> Vec<Contradiction> {
         let (release, is_planned) = (&self.release, options.has_planned_change());
