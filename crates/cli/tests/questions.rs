@@ -150,3 +150,19 @@ fn a_mistaken_question_is_never_answered() {
         );
     }
 }
+
+#[test]
+fn the_empty_output_of_a_tool_is_never_a_yes() {
+    let directory = tempfile::tempdir().unwrap();
+    for (name, question, expected) in [
+        ("quorum.txt", "restart 1", 2),
+        ("errors.log", "restart 1", 0),
+        ("quorum.txt", "--restart 1", 0),
+    ] {
+        let path = directory.path().join(name);
+        fs::write(&path, "").unwrap();
+        let output = before("verify-output", &format!("{question} in0.txt {}", path.display()));
+        assert_eq!(code(&output), expected, "{question} {name}: {output:?}");
+        assert_eq!(unwrapped(&output.stderr).contains("may have failed"), expected == 2);
+    }
+}

@@ -200,6 +200,8 @@ pub(super) struct Request<'a> {
     pub(super) args: &'a SharedArgs,
     /// Whether a failed check gives exit code 1.
     pub(super) can_fail: bool,
+    /// Whether the question is a command rather than a released flag.
+    pub(super) is_command: bool,
 }
 
 impl BeforeArgs {
@@ -213,10 +215,10 @@ impl BeforeArgs {
             }
             None => (self.question_in_flags()?, &self.shared),
         };
-        let can_fail = self.command.is_some()
-            || self.fail_on_violation
-            || matches!(question, Question::Restart(_));
-        Ok(Request { question, args, can_fail })
+        let is_command = self.command.is_some();
+        let can_fail =
+            is_command || self.fail_on_violation || matches!(question, Question::Restart(_));
+        Ok(Request { question, args, can_fail, is_command })
     }
 
     fn question_in_flags(&self) -> Result<Question<'_>, CommandResult> {

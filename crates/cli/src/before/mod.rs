@@ -21,15 +21,15 @@ use crate::outcome::{CommandResult, Exit};
 use crate::output::ProgressLine;
 use crate::wrap;
 pub(crate) use args::{BeforeArgs, QUESTIONS};
-use args::{Question, Request, SharedArgs};
+use args::{Question, Request};
 
 pub(crate) fn before(before: &BeforeArgs) -> Result<CommandResult, CommandResult> {
     let request = before.request()?;
-    let Request { question, args, can_fail } = request;
+    let Request { question, args, can_fail, .. } = request;
     let lang = args.lang.get();
     let mut options = options(&request)?;
     options.without = before.without.iter().map(|kind| kind.name().to_owned()).collect();
-    let (analysis, explanation) = match check_files(args, &options)? {
+    let (analysis, explanation) = match check_files(&request, &options)? {
         Checked::Files(explanation) => return files::answer(&request, &options, &explanation),
         Checked::Topics { analysis, explanation } => (analysis, explanation),
     };
@@ -84,9 +84,22 @@ fn has_colour(choice: ColorChoice) -> bool {
     }
 }
 
-fn check_files(args: &SharedArgs, options: &Options) -> Result<Checked, CommandResult> {
+fn check_files(
+    &Request { args, is_command, .. }: &Request<'_>,
+    options: &Options,
+) -> Result<Checked, CommandResult> {
     let lang = args.lang.get();
     let mut sources = input::open_all(args.files())?;
+    // A tool that fails leaves an empty file, but so does a search of a healthy log.
+    let mut empty = args
+        .files()
+        .zip(&sources)
+        .filter(|(name, source)| source.size() == 0 && !name.ends_with(".log"));
+    if is_command && let Some((name, _)) = empty.next() {
+        return Err(CommandResult::bad_input(format!(
+            "{name} is empty, so the tool that wrote it may have failed. Run that tool again with `2>&1`, or leave the file out"
+        )));
+    }
     if args.cluster.name().is_some() {
         sources.push(Box::new(args.cluster.take(lang)?.to_json().into_bytes()));
     }
