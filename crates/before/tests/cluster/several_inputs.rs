@@ -96,12 +96,12 @@ fn a_plan_in_the_description_points_to_its_option() {
         wrap(PLAN, 40),
         format!("Proposed partition reassignment configuration\n{PLAN}"),
     ] {
-        assert_answer(&plan, json!({}), None, "--reassign");
+        assert_answer(&plan, json!({}), None, "highwater before reassign PLAN");
         assert_answer(
             &(file("healthy.txt") + &plan),
             json!({}),
             Some(false),
-            "--reassign|!may report a fault",
+            "highwater before reassign PLAN|!may report a fault",
         );
     }
 }

@@ -134,6 +134,7 @@ fn a_plan_needs_a_target_that_fetches() {
     for (fourth, passes) in [((4, 180), true), ((4, 200_000), false), ((5, 180), false)] {
         let [text, ..] = descriptions(CONTROLLERS, &[(1, 180), (2, 180), (3, 180), fourth]);
         let options = json!({"plan": plan.to_string(), "kafka": "3.9"});
-        assert_answer(&text, options, Some(passes), "The plan names broker 4");
+        let objection = if passes { "!The plan names" } else { "The plan names broker 4" };
+        assert_answer(&text, options, Some(passes), objection);
     }
 }
