@@ -36,6 +36,7 @@ symlinkSync(NATIVE, join(folder, "bin/highwater"));
 /** The user's files that the examples name. */
 const FILES = {
   "topics.txt": read("crates/before/tests/cases/bom.txt"),
+  "quorum.txt": `NodeId LogEndOffset Lag LastFetchTimestamp LastCaughtUpTimestamp Status\n${["1 7 0 9000 9000 Leader", "2 7 0 9000 9000 Follower", "3 7 0 9000 9000 Follower"].join("\n")}\n`,
   "plan.json": '{"version":1,"partitions":[{"topic":"parcels","partition":0,"replicas":[2,1,3]}]}',
   "compose.yaml": read("crates/before/src/files/examples/compose.yaml"),
   "kafka-1/leader-epoch-checkpoint": "0\n2\n0 0\n1 120\n",
@@ -93,13 +94,16 @@ function checkCommands({ text, place }) {
     if (!/^(cat \S+ \| )?highwater /.test(line)) continue;
     if (line.includes("--bootstrap-server")) {
       // Without its --command-config file, the command ends after reading its arguments and before it connects.
-      const { status, stderr } = shell(`${line} --command-config absent.properties`);
+      const { status, stderr } = shell(`${line.split(/ [|&;>]/)[0]} --command-config absent.properties`);
       assert.deepEqual([status, stderr.split(":")[0]], [2, "absent.properties"], `${place}: ${line}\n${stderr}`);
       continue;
     }
     // A search to its end takes minutes in a debug build.
     const { status, stdout, stderr } = shell(line.replace(/highwater explore(?=.*--faults 3)/, "$& --states 20000"));
-    assert.equal(status, 0, `${place}: ${line}\n${stderr}`);
+    // A question exits with 1 if its answer is no. The manual must then show that answer.
+    const verdict = stdout.split("\n")[0];
+    const showsNo = verdict.startsWith("Do not restart") && read(place.split(":")[0]).includes(verdict);
+    assert.equal(status, showsNo ? 1 : 0, `${place}: ${line}\n${stderr}`);
     output = stdout;
   }
   return output;
@@ -147,14 +151,15 @@ test("both indexes list every page", () => {
   }
 });
 
-/** What a translation must not change. It may translate a scenario's texts and a command's comments. */
+/** What a translation must not change. It may translate a scenario's texts, a command's comments, and the answer that `crates/cli/tests/before.rs` checks. */
 function untranslatable(path) {
   const tokens = tokensOf(path);
   const mask = ({ language, text }) => (language === "hw" ? text.replace(/"[^"\n]*"/g, '""') : language === "sh" ? text.replace(/(^|\s)# .*/g, "$1#") : text);
+  const inEnglish = ({ language, text }) => ({ language, text: language === "text" && path.endsWith("/before.md") ? "" : text.replace("--kafka 3.9 --lang ko", "--kafka 3.9") });
   const spans = tokens.flatMap(({ children }) => children ?? []).filter(({ type }) => type === "code_inline");
   return {
     headings: tokens.filter(({ type }) => type === "heading_open").map(({ tag }) => tag),
-    examples: examplesOf(path).map((example) => [example.language, mask(example)]),
+    examples: examplesOf(path).map((example) => [example.language, mask(inEnglish(example))]),
     code: [...new Set(spans.map(({ content }) => content))].sort(),
     rows: tokens.filter(({ type }) => type === "tr_open").length,
   };

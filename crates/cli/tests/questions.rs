@@ -166,3 +166,9 @@ fn the_empty_output_of_a_tool_is_never_a_yes() {
         assert_eq!(unwrapped(&output.stderr).contains("may have failed"), expected == 2);
     }
 }
+
+#[test]
+fn a_log_alone_is_explained_but_answers_no_question() {
+    assert_eq!(code(&before("log-tail", "server.log")), 0);
+    assert_eq!(code(&before("log-tail", "restart 1 server.log")), 2);
+}

@@ -107,8 +107,10 @@ fn check_files(
     let names = args.files().map(|name| if name == "-" { stdin } else { name }).chain([""]);
     let inputs: Vec<_> =
         names.zip(&sources).map(|(name, source)| Input::streamed(name, &**source)).collect();
+    let mut options = options.clone();
+    options.is_brief = !args.all && !args.json && args.out.is_none();
     let bytes = sources.iter().map(|source| source.size()).sum();
-    check(&inputs, options, lang, &mut progress(bytes, args.quiet, lang))
+    check(&inputs, &options, lang, &mut progress(bytes, args.quiet, lang))
         .map_err(|error| CommandResult::bad_input(error.to_string()))
 }
 
@@ -134,7 +136,6 @@ fn options(&Request { question, args, .. }: &Request<'_>) -> Result<Options, Com
     options.racks = args.racks.join(" ");
     options.controllers = args.controllers.clone().or(args.separate_controllers.then(Vec::new));
     options.down.clone_from(&args.down);
-    options.is_brief = !args.all && !args.json && args.out.is_none();
     Ok(options)
 }
 
