@@ -38,7 +38,8 @@ async function timePage(file: string): Promise<number> {
 
 function timeNative(file: string): number {
   const start = performance.now();
-  execFileSync(binary, ["before", "--describe", file]);
+  // The page has the recommendations, which the command computes only for --all.
+  execFileSync(binary, ["before", "--all", file], { stdio: "ignore" });
   return performance.now() - start;
 }
 
