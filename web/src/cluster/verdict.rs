@@ -8,12 +8,7 @@ use super::mark::Mark;
 
 pub(super) fn view(report: &Report, lang: Lang) -> Html {
     let (answer, reasons) = report.sentences.split_at(report.sentences.len().min(1));
-    let worst = report
-        .checks
-        .iter()
-        .map(|check| check.status)
-        .max()
-        .filter(|status| *status > CheckStatus::NotChecked);
+    let worst = report.worst_status();
     let mark = mark_of(worst.unwrap_or(CheckStatus::Passed));
     html! {
         <div class="verdict">

@@ -49,6 +49,16 @@ pub struct Report {
     pub copy: Option<CopyEstimate>,
 }
 
+impl Report {
+    /// The status that colours the verdict, if a check has failed or warns.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn worst_status(&self) -> Option<CheckStatus> {
+        let worst = self.checks.iter().map(|check| check.status).max();
+        worst.filter(|status| *status > CheckStatus::NotChecked)
+    }
+}
+
 /// What was read, skipped and missing.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
 #[serde(rename_all = "camelCase")]

@@ -99,12 +99,7 @@ fn check_paragraph(check: &Check, passes: bool, label_width: usize, lang: Lang) 
 
 fn paragraphs(report: &Report, has_details: bool, lang: Lang) -> Vec<Paragraph> {
     let (verdict, reasons) = report.sentences.split_at(report.sentences.len().min(1));
-    let worst = report
-        .checks
-        .iter()
-        .map(|check| check.status)
-        .max()
-        .filter(|status| *status > CheckStatus::NotChecked);
+    let worst = report.worst_status();
     let is_in_row = |check: &Check, sentence: &String| {
         let shown = if check.status > CheckStatus::NotChecked { check.evidence.len() } else { 0 };
         check.evidence[..shown].contains(sentence)
