@@ -262,6 +262,16 @@ fn shortened(text: &str) -> String {
     short
 }
 
+impl Mistake {
+    /// Whether the accepted words would hide the rest of a one-line message.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn accepts_many(&self) -> bool {
+        const SHORT_LIST: usize = 8;
+        self.accepted.len() > SHORT_LIST
+    }
+}
+
 impl std::ops::Deref for ScenarioError {
     type Target = Mistake;
 

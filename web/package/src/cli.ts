@@ -74,11 +74,6 @@ const HTML_OPTIONS = { ...FIGURE_OPTIONS, controls: { type: "string" }, breaks: 
 
 const MARKDOWN_OPTIONS = { output: FIGURE_OPTIONS.output, lang: FIGURE_OPTIONS.lang, narrow: { type: "boolean" }, force: { type: "boolean" } } as const;
 
-/** Like the native command, leaves out a list of more than eight accepted words if the nearest one is suggested. */
-function shortened(problem: Problem): Problem {
-  return { ...problem, message: problem.message.replace(/; accepted: (?:[^,;]+, ){8,}[^,;]+(?=; did you mean )/, "") };
-}
-
 /** Reports the warnings and errors of a block, and returns its figure if it has no errors. */
 function compileBlock(block: Block, file: string, options: CompileOptions): CompiledFigure | undefined {
   const onWarnings = (warnings: Problem[]) => {
@@ -89,7 +84,7 @@ function compileBlock(block: Block, file: string, options: CompileOptions): Comp
   if (result.isInvalid && !isMarkdown(file) && !/\.hw$/i.test(file) && looksLikeNote(block.text)) {
     report(`${file}: this file looks like a Markdown note; rename it to .md`, EXIT.badInput);
   } else {
-    report(new ScenarioError(locate(result.problems, block).map(shortened), file), result.isInvalid ? EXIT.badInput : EXIT.failed);
+    report(new ScenarioError(locate(result.problems, block), file), result.isInvalid ? EXIT.badInput : EXIT.failed);
   }
 }
 

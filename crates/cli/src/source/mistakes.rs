@@ -4,10 +4,8 @@ use highwater_scenario::ScenarioError;
 
 /// The most characters of a wrong word that are quoted.
 const FOUND_MAX: usize = 40;
-/// A longer list of accepted words is printed only once, and only if there is no suggestion.
-const SHORT_LIST: usize = 8;
 
-/// One line for each mistake.
+/// One line for each mistake. A long list of accepted words is printed only once, and only if there is no suggestion.
 pub(super) fn list(source: &str, errors: Vec<ScenarioError>) -> String {
     let (mut lines, mut long_lists) = (Vec::new(), Vec::new());
     for mut error in errors {
@@ -16,7 +14,7 @@ pub(super) fn list(source: &str, errors: Vec<ScenarioError>) -> String {
         {
             found.replace_range(end.., "…");
         }
-        if error.accepted.len() > SHORT_LIST {
+        if error.accepts_many() {
             if error.suggestion.is_some() || long_lists.contains(&error.accepted) {
                 error.accepted.clear();
             } else {

@@ -28,6 +28,10 @@ struct Problem {
 
 impl From<&ScenarioError> for Problem {
     fn from(error: &ScenarioError) -> Problem {
+        let mut error = error.clone();
+        if error.accepts_many() && error.suggestion.is_some() {
+            error.accepted.clear();
+        }
         let place = format!("{}:{}: ", error.line, error.column);
         let message = error.to_string().trim_start_matches(&place).to_owned();
         Problem { line: error.line, column: Some(error.column), message }
