@@ -15,6 +15,7 @@ mod compat_api;
 mod compat_api_588ab220;
 mod compat_node_ids;
 mod copies;
+mod describe;
 mod disks;
 mod explore;
 mod explore_options;
