@@ -274,12 +274,11 @@ impl Analysis {
     }
 
     fn check_logs(&self) -> CheckStatus {
-        let paste = &self.model.paste;
         let has_unknown_line =
             self.model.doubts.iter().any(|doubt| matches!(doubt, Doubt::NotUnderstood { .. }));
         status(
             self.is_doubted(CheckName::Logs),
-            paste.has_server_log && !has_unknown_line && !self.model.is_cut_short(),
+            self.model.has_server_log && !has_unknown_line && !self.model.is_cut_short(),
         )
     }
 

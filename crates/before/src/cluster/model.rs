@@ -41,7 +41,7 @@ const ASSUMED_REPLICAS: u32 = 3;
 
 #[derive(Default)]
 pub(super) struct Model {
-    /// What was read and skipped. Its topics and its inventory have been taken out.
+    /// For the report's account of what was read and skipped. Its topics and its inventory have been taken out.
     pub(super) paste: Paste,
     pub(super) inventory: Inventory,
     pub(super) quorum: QuorumState,
@@ -49,6 +49,12 @@ pub(super) struct Model {
     pub(super) settings: BrokerSettings,
     /// Why the input supports no all-clear.
     pub(super) doubts: BTreeSet<Doubt>,
+    /// The number and the text of the first line that shows an error or an omission.
+    pub(super) gap: Option<(usize, String)>,
+    announced_topics: usize,
+    pub(super) has_server_log: bool,
+    /// Whether a source would show the racks if there were any.
+    pub(super) lists_racks: bool,
     /// The nodes that a tool could not reach.
     pub(super) unreachable: BTreeSet<u32>,
     /// The racks of the brokers that only a definition of the cluster has.

@@ -42,7 +42,7 @@ impl Quorum {
             .chain(model.unreachable.intersection(&voters).copied())
             .chain(stopped.iter().copied())
             .insert_all();
-        let has_zookeeper = model.paste.hints.contains(&Hint::EarlyTool)
+        let has_zookeeper = model.release.hints.contains(&Hint::EarlyTool)
             || versions.iter().all(|kafka| kafka.uses_zookeeper());
         let is_in_doubt =
             !is_known && !has_zookeeper && (!down.is_empty() || model.racks().len() == 2);

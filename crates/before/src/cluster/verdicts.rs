@@ -204,8 +204,8 @@ impl Analysis {
         let mut unknowns = self.unknowns_of(self.groups.iter());
         unknowns.extend(self.tolerance_by_elr().map(|_| Unknown::Elr));
         // A current `kafka-topics.sh` also prints what a topic inherits from the broker that answers.
-        let shows_inherited =
-            self.model.paste.hints.contains(&Hint::TopicId) && !self.model.has_separate_controllers;
+        let shows_inherited = self.model.release.hints.contains(&Hint::TopicId)
+            && !self.model.has_separate_controllers;
         for one in &self.advice {
             let disables_it =
                 matches!(one.readiness, Readiness::After(setting) if setting.disables_unclean);

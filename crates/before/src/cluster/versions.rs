@@ -50,7 +50,8 @@ pub(super) fn allowed(
 /// The versions that the text allows.
 pub(super) fn in_text(paste: &Paste, has_change: bool) -> Vec<KafkaVersion> {
     let stated = paste.inventory.release();
-    let mut all = named(&stated).unwrap_or_else(|| releases_of(by_format(paste, has_change)));
+    let mut all =
+        named(&stated).unwrap_or_else(|| releases_of(by_format(paste, &stated, has_change)));
     // With ELR the last member leaves the ISR of an offline partition; without, it stays.
     let mut partitions = paste.topics.iter().flat_map(|topic| &topic.described.partitions);
     let keeps_isr =
@@ -159,9 +160,9 @@ fn of_snapshot(stated: &ReleaseFacts) -> Option<Vec<KafkaVersion>> {
         .filter(|all: &Vec<_>| !all.is_empty())
 }
 
-fn by_format(paste: &Paste, has_change: bool) -> &'static [Generation] {
+fn by_format(paste: &Paste, stated: &ReleaseFacts, has_change: bool) -> &'static [Generation] {
     let mut partitions = paste.topics.iter().flat_map(|topic| &topic.described.partitions);
-    let has = |hint| paste.hints.contains(&hint);
+    let has = |hint| stated.hints.contains(&hint);
     if partitions.any(|partition| partition.elr.is_some()) {
         &[Strict, Elr]
     } else if has(Hint::ElrUnsupported) {

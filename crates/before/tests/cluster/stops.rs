@@ -103,6 +103,61 @@ fn a_command_of_another_form_outdates_the_description_above_it() {
 }
 
 #[test]
+fn an_unknown_program_without_output_outdates_the_description_above_it() {
+    let healthy = file("healthy.txt");
+    let passes = |text: String| answer(&[&text], json!({"restart": 1})).1 == Some(true);
+    for command in [
+        "$ ./do.sh 3",
+        "$ su kafka -c ./do.sh",
+        "$ for id in 2 3; do step2 $id; done",
+        "$ kubectl set image sts/kafka kafka=kafka:4.1 > /dev/null",
+        "ops@mac ~ % step2 3",
+        "➜  ops ./step2 3",
+        "$ bash do.sh 3 > /dev/null 2>&1",
+        "$ bin/kafka-ops.sh 3",
+        "# /opt/ops/step2.py",
+        "root@kafka-3:~# iptables -A INPUT -p tcp --dport 9092 -j DROP",
+        "$ cd ops && make step2",
+        "$ cd ops && step2 > out.txt",
+        "$ ssh kafka-3 'sudo /opt/step2'",
+        "$ cat hosts.txt | xargs -n1 ./do.sh",
+        "$ curl -s -X POST http://manager/brokers/3\n$ date",
+        "$ docker compose up -d kafka-3",
+        "PS C:\\ops> .\\step2.ps1",
+    ] {
+        let (below, above) = (format!("{healthy}{command}\n"), format!("{command}\n{healthy}"));
+        assert_answer(&below, json!({"restart": 1}), Some(false), "may have stopped a broker");
+        assert!(passes(format!("{below}$ kafka-topics.sh --describe\n{healthy}")), "{command}");
+        assert!(passes(above), "{command}");
+    }
+    let quorum = &healthy[healthy.find("NodeId").unwrap()..];
+    for command in [
+        "$",
+        "ops@bastion:~$ ",
+        "➜  ~ ",
+        "➜  kafka git:(main) ✗ clear",
+        "# now the quorum",
+        "## Step 2: check/verify",
+        "$ # nothing else",
+        "$ BOOTSTRAP=b:9092",
+        "$ . ./env.sh",
+        "$ ssh -A ops@bastion\n$ sudo -i\n$ sudo su - kafka\n$ sudo -iu kafka",
+        "$ ssh -i key.pem -p 2222 ops@bastion",
+        "$ docker exec -it kafka-1 /bin/bash",
+        "$ docker start kafka-3\nkafka-3",
+        "$ docker compose up -d --no-recreate",
+        "$ kubectl config use-context prod; sleep 60",
+        "$ kt --describe --under-replicated-partitions",
+        "$ docker exec broker \\\n  kafka-topics --bootstrap-server b:9092 --describe --unavailable-partitions",
+        "$ grep -E 'WARN|ERROR' server.log 2>&1 | awk '{print $1; n++}'",
+        "$ ./version.sh\n3.9.0",
+        &format!("$ ./quorum.sh\n\n{quorum}"),
+    ] {
+        assert!(passes(format!("{healthy}{command}\n")), "{command}");
+    }
+}
+
+#[test]
 fn only_pods_that_have_been_ready_for_some_time_pass() {
     let pods = "$ date\nMon Jan  4 17:40:12 UTC 2027\n$ kafka-consumer-groups.sh --bootstrap-server b:9092 --list\nbilling\n\
         $ kubectl -n kafka get pods\nNAME READY STATUS RESTARTS AGE\nkafka-1 1/1 Running 0 12d\n";

@@ -135,6 +135,26 @@ fn a_change_that_decides_nothing_needs_no_later_description() {
 }
 
 #[test]
+fn a_completed_reassignment_outdates_a_description_that_may_show_it_running() {
+    let (whole, copying) = (orders("1,2,3"), topic("orders", 2, &["1,2,3,4/1,2,3"]));
+    let shrinking =
+        whole.replace("Isr: 1,2,3", "Isr: 1,2,3\tAdding Replicas: \tRemoving Replicas: 3");
+    for completed in [
+        "Reassignment of partition orders-0 is completed.\n",
+        "Reassignment of partition [orders,0] completed successfully\n",
+    ] {
+        for running in [&copying, &shrinking] {
+            let below = format!("{running}{completed}");
+            assert_answer(&below, restart(), Some(false), "changes the cluster");
+            assert_answer(&(below + &whole), restart(), Some(true), "can be restarted");
+        }
+        assert_answer(&format!("{whole}{completed}"), restart(), Some(true), "can be restarted");
+        let of_other_topic = completed.replace("orders", "audit");
+        assert_answer(&(of_other_topic + &whole), restart(), Some(false), "changes the cluster");
+    }
+}
+
+#[test]
 fn a_removed_voter_needs_a_later_description_of_the_quorum() {
     let removed = format!(
         "{}{}$ kafka-metadata-quorum.sh remove-controller --controller-id 3\n",

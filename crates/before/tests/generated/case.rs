@@ -121,6 +121,8 @@ pub(super) enum Gap {
     OneTopicDescribedAgain,
     /// Only a checkpoint names the second topic.
     TopicOnlyInOffsets,
+    /// An ellipsis stands for the second topic.
+    Ellipsis,
     /// Only a list of brokers from kcat is newer than the incident.
     OnlyBrokersAreNew,
     /// Only `kafka-log-dirs.sh` names the second topic.

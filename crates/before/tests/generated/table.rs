@@ -36,6 +36,11 @@ fn kinds_in(inventory: &Inventory) -> BTreeSet<Kind> {
             Kind::Release
         }
         ClusterFact::Feature(_) => Kind::Feature,
+        ClusterFact::Format(_) => Kind::Format,
+        ClusterFact::RacksListed => Kind::RacksListed,
+        ClusterFact::TopicCount(_) => Kind::TopicCount,
+        ClusterFact::Gap(_) => Kind::Gap,
+        ClusterFact::ServerLog => Kind::ServerLog,
         ClusterFact::Setting(..) | ClusterFact::SettingsListed => Kind::Setting,
         ClusterFact::DefaultThrottle(..) => Kind::DefaultThrottle,
         ClusterFact::PlannedThrottle(..) => Kind::PlannedThrottle,

@@ -7,7 +7,7 @@ use super::blocks::{Quote, arguments, is_name};
 use super::inventory::{BrokerFact, BrokerSetting, Change, ClusterFact, Listing};
 use super::reader::Reader;
 use super::topics::broker_list;
-use super::{MIN_ISR, UNCLEAN, configs, throttles};
+use super::{MIN_ISR, UNCLEAN, configs, throttles, tool_messages};
 
 /// The entity of `kafka-configs.sh`.
 #[derive(Clone, Copy)]
@@ -126,6 +126,11 @@ fn of_confirmation(text: &str) -> Option<Change> {
         }
     } else if let Some(rest) = text.strip_prefix("Updated config for topic ") {
         Some(Change::TopicSetting { topic: name(rest), set: None })
+    } else if let Some(rest) = text.strip_prefix("Reassignment of partition ") {
+        // Early releases print `[orders,0]`.
+        let (partition, _) = rest.split_once(' ').filter(|_| tool_messages::is_success(text))?;
+        let (topic, number) = partition.trim_matches(['[', ']']).rsplit_once(['-', ','])?;
+        Some(Change::Reassigned(topic.to_owned(), number.parse().ok()?))
     } else if text.starts_with("Added controller ")
         || text.starts_with("Removed ") && text.contains(" KRaft controller ")
     {

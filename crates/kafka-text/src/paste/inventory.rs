@@ -15,8 +15,8 @@ use std::ops::RangeInclusive;
 pub use highwater_protocol::catch_up::Throttle;
 use highwater_protocol::version::{MetadataMode, Release};
 
-use super::Doubt;
 use super::blocks::Quote;
+use super::{Doubt, Hint};
 pub use brokers::Liveness;
 pub use quorum::{Member, Progress, Quorum, QuorumState};
 pub use release::{Feature, Features, ReleaseFacts};
@@ -100,6 +100,16 @@ pub enum ClusterFact {
     /// The releases that the brokers' request versions allow.
     Releases(RangeInclusive<Release>),
     Feature(Feature),
+    /// A detail of the description's format that only some releases have.
+    Format(Hint),
+    /// The source shows the rack of every broker that has one.
+    RacksListed,
+    /// kcat has announced this many topics.
+    TopicCount(usize),
+    /// The first line that shows an error or an omission, so that output may be missing.
+    Gap(String),
+    /// The input that begins on this line has the log of a broker or a controller. Its faults are doubts.
+    ServerLog,
     /// The name and the value of a setting that every broker has.
     Setting(String, String),
     /// The source lists every dynamic setting of the whole cluster.
@@ -129,6 +139,8 @@ pub enum Change {
     Partitions,
     /// `--execute` without a confirmation, which may be what the user is about to run.
     UnconfirmedPlan,
+    /// `--verify` has found that the reassignment of this partition is complete. It does not say since when.
+    Reassigned(String, u32),
     Voters,
     CreatedTopic(String),
     /// The topic has got more partitions, or has been deleted.

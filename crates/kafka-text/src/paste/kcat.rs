@@ -114,7 +114,10 @@ impl Reader {
                     self.kcat_brokers.clear();
                 }
                 [count, "topics:", ..] if let Ok(count) = count.parse() => {
-                    self.paste.topic_count = self.paste.topic_count.max(count);
+                    if count > self.paste.topic_count {
+                        self.paste.topic_count = count;
+                        self.add_cluster(ClusterFact::TopicCount(count));
+                    }
                 }
                 ["broker", id, "at", address, ..]
                     if address.contains(':')

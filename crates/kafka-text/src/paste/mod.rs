@@ -110,15 +110,12 @@ pub struct Paste {
     /// The running brokers that a snapshot could not connect to.
     #[doc(hidden)]
     pub unreached: Vec<u32>,
-    /// The facts, each with its line. [`read`] derives the fields from `brokers` to `controller` from them, except for `hints`.
+    /// The facts, each with its line. The fields from `brokers` to `topic_count` repeat some of them, and no check reads those fields.
     #[doc(hidden)]
     pub inventory: inventory::Inventory,
     /// When the snapshot was taken, if there is one.
     #[doc(hidden)]
     pub taken_at: Option<String>,
-    /// Whether the log of a broker or a controller was read.
-    #[doc(hidden)]
-    pub has_server_log: bool,
     /// How the logs compare with the snapshot.
     #[doc(hidden)]
     pub log_ages: blocks::log::Ages,

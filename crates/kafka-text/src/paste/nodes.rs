@@ -14,13 +14,16 @@ pub(super) fn lists_brokers(command: &str) -> bool {
     command.split_once("ls /brokers/ids").is_some_and(|(_, rest)| !rest.starts_with('/'))
 }
 
+const ENDPOINTS_TOOL: &str = "kafka-cluster.sh";
+const API_VERSIONS_TOOL: &str = "kafka-broker-api-versions.sh";
+
 impl Reader {
     pub(super) fn nodes_line(&mut self, text: &str) -> Parsed<bool> {
         let words: Vec<&str> = text.split_whitespace().collect();
         let source = if self.endpoint(&words) {
-            "kafka-cluster.sh"
+            ENDPOINTS_TOOL
         } else if self.api_versions(text) {
-            "kafka-broker-api-versions.sh"
+            API_VERSIONS_TOOL
         } else if self.registered_brokers(text) {
             "zookeeper-shell.sh"
         } else if self.feature(&words) {
@@ -32,7 +35,11 @@ impl Reader {
             let is_row = is_table && words.len() > 1 && words[0].parse::<u32>().is_ok();
             return if is_row { Err(error(self.line, text, Wanted::WholeRow)) } else { Ok(false) };
         };
-        self.paste.sources.insert(source);
+        if self.paste.sources.insert(source)
+            && [ENDPOINTS_TOOL, API_VERSIONS_TOOL].contains(&source)
+        {
+            self.add_cluster(ClusterFact::RacksListed);
+        }
         Ok(true)
     }
 

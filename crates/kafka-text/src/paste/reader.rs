@@ -18,7 +18,7 @@ use super::stops::Stops;
 use super::strimzi::Resources;
 use super::topics::{self, Record};
 use super::{
-    MAX_PARTITIONS, MAX_SKIPPED, Parsed, Paste, PastedTopic, SkipReason, SkippedLine,
+    Hint, MAX_PARTITIONS, MAX_SKIPPED, Parsed, Paste, PastedTopic, SkipReason, SkippedLine,
     count_line_breaks, error, excerpt, tool_messages,
 };
 use super::{gaps, harmless, rates, sizes};
@@ -67,6 +67,7 @@ pub(super) struct Reader {
     pub(super) command_line: usize,
     command_continues: bool,
     stops: Stops,
+    has_gap: bool,
     /// The first line of the current input.
     pub(super) first_line: usize,
     pub(super) quorum: QuorumOutput,
@@ -105,7 +106,8 @@ impl Reader {
     fn read_input(&mut self, mut rest: &str) -> Parsed<()> {
         while !rest.is_empty() {
             let line = rest.split_inclusive('\n').next().unwrap_or(rest);
-            let length = if line.trim_ascii().is_empty() {
+            let (is_empty, skipped) = (line.trim_ascii().is_empty(), self.paste.skipped.len());
+            let length = if is_empty {
                 line.len()
             } else if let Some(length) = self.json(line, rest)? {
                 length
@@ -119,6 +121,9 @@ impl Reader {
                 }
                 line.len()
             };
+            if !is_empty && self.paste.skipped.len() == skipped {
+                self.stops.note_output();
+            }
             if self.paste.skipped.len() > MAX_SKIPPED {
                 return Err(error(self.line, line, Wanted::Within(Limit::SkippedLines)));
             }
@@ -248,6 +253,7 @@ impl Reader {
             return self.end_record();
         } else {
             let reason = if tool_messages::is_success(text) {
+                self.stops.note_output();
                 SkipReason::Noise
             } else {
                 SkipReason::Unrecognized
@@ -304,7 +310,16 @@ impl Reader {
     }
 
     pub(super) fn skip(&mut self, text: &str, reason: SkipReason) {
+        if reason == SkipReason::Gap && !std::mem::replace(&mut self.has_gap, true) {
+            self.add_cluster(ClusterFact::Gap(excerpt(text)));
+        }
         self.paste.skipped.push(SkippedLine { line: self.line, text: excerpt(text), reason });
+    }
+
+    pub(super) fn add_hint(&mut self, hint: Hint) {
+        if self.paste.hints.insert(hint) {
+            self.add_cluster(ClusterFact::Format(hint));
+        }
     }
 
     /// The index of a topic, which is added if it is new.

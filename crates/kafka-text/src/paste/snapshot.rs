@@ -62,6 +62,7 @@ impl Reader {
             .inventory
             .origins
             .insert(self.line, Origin::Snapshot(excerpt(&snapshot.taken_at)));
+        self.add_cluster(ClusterFact::RacksListed);
         self.snapshot_version(&snapshot)?;
         self.snapshot_brokers(&snapshot)?;
         drop(snapshot.brokers.take());

@@ -97,7 +97,7 @@ impl Reader {
         if text.starts_with("topic: ") {
             let capitalize =
                 |text: String, (_, name): &(Field, &str)| text.replace(&name.to_lowercase(), name);
-            self.paste.hints.insert(Hint::EarlyTool);
+            self.add_hint(Hint::EarlyTool);
             return self.topics_line(&FIELDS.iter().fold(text.to_owned(), capitalize));
         }
         // Ansible and JSON logs print tabs as escapes.
@@ -154,7 +154,7 @@ impl Reader {
             let value = &text[end..next.map_or(text.len(), |(_, start, _)| *start)];
             let is_wrapped = lines.binary_search_by_key(&end, |(offset, _)| *offset).is_ok();
             if field == Field::PartitionCount && !is_wrapped && !value.starts_with([' ', '\t']) {
-                self.paste.hints.insert(Hint::EarlyTool);
+                self.add_hint(Hint::EarlyTool);
             }
             fields.values[field as usize] = Some(value.trim_ascii());
             fields.last = (field.name(), value.trim_ascii());
@@ -180,9 +180,7 @@ impl Reader {
                     command.contains("kafka-topics") && command.contains("--bootstrap-server");
                 self.header_settings(index, fields.line, configs::list(list));
             }
-            self.paste
-                .hints
-                .insert(fields.get(Field::TopicId).map_or(Hint::NoTopicId, |_| Hint::TopicId));
+            self.add_hint(fields.get(Field::TopicId).map_or(Hint::NoTopicId, |_| Hint::TopicId));
             return Ok(());
         }
         let topic = &mut self.paste.topics[index];
@@ -198,10 +196,10 @@ impl Reader {
             }
         }
         if fields.get(Field::Leader) == Some("-1") {
-            self.paste.hints.insert(Hint::EarlyTool);
+            self.add_hint(Hint::EarlyTool);
         }
         if fields.get(Field::Elr) == Some("N/A") {
-            self.paste.hints.insert(Hint::ElrUnsupported);
+            self.add_hint(Hint::ElrUnsupported);
         }
         self.partition(index, partition, &offline, fields.line)?;
         fields.require(Field::Isr).map(drop)

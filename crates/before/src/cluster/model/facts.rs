@@ -84,6 +84,12 @@ impl Model {
                     }
                 }
                 ClusterFact::Doubt(ref doubt) => _ = self.doubts.insert(doubt.clone()),
+                ClusterFact::Gap(ref text) => self.gap = Some((line, text.clone())),
+                ClusterFact::TopicCount(count) => {
+                    self.announced_topics = self.announced_topics.max(count)
+                }
+                ClusterFact::ServerLog => self.has_server_log = true,
+                ClusterFact::RacksListed => self.lists_racks = true,
                 // `Inventory::quorum` has combined these.
                 ClusterFact::Quorum(_)
                 | ClusterFact::QuorumFailed
@@ -95,7 +101,8 @@ impl Model {
                 | ClusterFact::Version(_)
                 | ClusterFact::ConfiguredVersion(_)
                 | ClusterFact::Releases(_)
-                | ClusterFact::Feature(_) => {}
+                | ClusterFact::Feature(_)
+                | ClusterFact::Format(_) => {}
                 // `Inventory::settings` has combined these.
                 ClusterFact::Setting(..) | ClusterFact::SettingsListed => {}
                 // `find_outdated` has compared these with the description.

@@ -2,6 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use highwater_kafka_text::DescribedPartition;
 use highwater_kafka_text::paste::inventory::{
     Change, ClusterFact, Entry, PartitionFact, TopicFact, TopicRecord,
 };
@@ -24,6 +25,13 @@ fn first_and_last(lines: impl Iterator<Item = usize>) -> Option<[usize; 2]> {
     lines
         .map(|line| [line, line])
         .reduce(|[first, last], [line, _]| [first.min(line), last.max(line)])
+}
+
+/// Whether a partition is known not to be in a reassignment. kcat and early tools show one only as replicas outside the ISR.
+fn is_settled(partition: &DescribedPartition) -> bool {
+    partition.adding.is_empty()
+        && partition.removing.is_empty()
+        && partition.isr.len() == partition.replicas.len()
 }
 
 impl Model {
@@ -54,6 +62,17 @@ impl Model {
                 Change::UnconfirmedPlan if may_be_intended => true,
                 Change::Stop | Change::Partitions | Change::UnconfirmedPlan => {
                     is_above(Some(described))
+                }
+                Change::Reassigned(name, number) => {
+                    let record = inventory.topics.get(name);
+                    let mut descriptions =
+                        record.into_iter().flat_map(|record| record.descriptions(*number));
+                    descriptions.any(|(index, described_on)| {
+                        let partition = topics
+                            .get(name.as_str())
+                            .and_then(|topic| topic.described.partitions.get(index));
+                        inventory.precedes(line, described_on) || partition.is_some_and(is_settled)
+                    })
                 }
                 Change::Voters => is_above(quorums),
                 Change::CreatedTopic(name) => topics.contains_key(name.as_str()),

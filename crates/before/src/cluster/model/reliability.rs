@@ -1,6 +1,6 @@
 //! Whether the input is complete and current enough for an all-clear.
 
-use highwater_kafka_text::paste::{Doubt, SkipReason, SkippedLine};
+use highwater_kafka_text::paste::Doubt;
 
 use super::{Coverage, Model};
 
@@ -11,7 +11,7 @@ impl Model {
     }
 
     pub(in crate::cluster) fn is_cut_short(&self) -> bool {
-        self.paste.topic_count > self.topics.len() || self.gap().is_some()
+        self.announced_topics > self.topics.len() || self.gap.is_some()
     }
 
     /// Whether the ISRs may be out of date. Without a quorum none of them changes.
@@ -19,11 +19,6 @@ impl Model {
         self.quorum.error.is_some()
             || !self.doubts.iter().all(Doubt::is_gap)
             || !self.contradictions.is_empty()
-    }
-
-    /// The first line that shows an error or an omission.
-    pub(in crate::cluster) fn gap(&self) -> Option<&SkippedLine> {
-        self.paste.skipped.iter().find(|line| line.reason == SkipReason::Gap)
     }
 
     /// Whether the input can support an all-clear.

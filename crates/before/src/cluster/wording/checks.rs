@@ -53,7 +53,7 @@ impl Analysis {
                 text::logs(lang),
                 match status {
                     CheckStatus::Passed | CheckStatus::Warning => vec![text::logs_are_quiet(lang)],
-                    CheckStatus::NotChecked if self.model.paste.has_server_log => {
+                    CheckStatus::NotChecked if self.model.has_server_log => {
                         vec![text::logs_not_understood(lang)]
                     }
                     CheckStatus::NotChecked => vec![text::no_logs(lang)],
@@ -98,21 +98,16 @@ impl Analysis {
             CheckName::CopyTime if !copies.lacks_write_rates => None,
             CheckName::CopyTime | CheckName::Throttles => tools.two_snapshots(),
             CheckName::Racks => {
-                (!self.lists_racks()).then(|| format!("kafka-broker-api-versions.sh {SERVER}"))
+                (!self.model.lists_racks).then(|| format!("kafka-broker-api-versions.sh {SERVER}"))
             }
-            CheckName::Logs => (!self.model.paste.has_server_log)
-                .then(|| "tail -n 1000 logs/server.log".to_owned()),
+            CheckName::Logs => {
+                (!self.model.has_server_log).then(|| "tail -n 1000 logs/server.log".to_owned())
+            }
         }
     }
 
     fn uses_zookeeper(&self) -> bool {
         self.simulator.versions.iter().all(|kafka| kafka.uses_zookeeper())
-    }
-
-    /// Whether a source would show the racks if there were any.
-    pub(super) fn lists_racks(&self) -> bool {
-        let tools = ["highwater snapshot", "kafka-broker-api-versions.sh", "kafka-cluster.sh"];
-        tools.iter().any(|tool| self.model.paste.sources.contains(tool))
     }
 
     fn rack_evidence(&self, status: CheckStatus, lang: Lang) -> Vec<String> {
@@ -127,7 +122,7 @@ impl Analysis {
             CheckStatus::NotChecked if !self.model.racks().is_empty() => {
                 Vec::from_iter(about(lang, &self.without_rack(), before::without_rack))
             }
-            CheckStatus::NotChecked if self.lists_racks() => vec![text::no_racks(lang)],
+            CheckStatus::NotChecked if self.model.lists_racks => vec![text::no_racks(lang)],
             CheckStatus::NotChecked => vec![text::racks_unknown(lang)],
         }
     }
@@ -186,8 +181,9 @@ impl Analysis {
         let model = &self.model;
         let mut evidence = Vec::from_iter(
             model
-                .gap()
-                .map(|gap| self.at_line(gap.line, |line| before::gap(lang, line, &gap.text))),
+                .gap
+                .as_ref()
+                .map(|(line, text)| self.at_line(*line, |line| before::gap(lang, line, text))),
         );
         evidence.extend(self.doubts_of(CheckName::Input, lang));
         evidence.extend(shortened(

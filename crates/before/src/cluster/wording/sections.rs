@@ -160,7 +160,7 @@ impl Analysis {
     fn racks_section(&self, racks: &[Rack], lang: Lang) -> Section {
         let mut section = Section::new(Question::Racks, text::title_racks(lang));
         if racks.is_empty() {
-            section.notes.push(if self.lists_racks() {
+            section.notes.push(if self.model.lists_racks {
                 checks::no_racks(lang)
             } else {
                 text::no_racks(lang, format!("kafka-broker-api-versions.sh {SERVER}"))

@@ -26,7 +26,7 @@ impl Analysis {
         let is_named = self.model.release.releases.is_some()
             || is_one_release(versions) && versions[0].release().is_some();
         let mut release = versions.iter().copied().map(release_of).max().unwrap_or(Release::LATEST);
-        if !is_named && self.model.paste.hints.contains(&Hint::EarlyTool) {
+        if !is_named && self.model.release.hints.contains(&Hint::EarlyTool) {
             release = release.min(Release::LAST_WITH_ZOOKEEPER_ONLY_TOOLS);
         }
         let may_use_kraft = !is_named || versions.iter().any(|kafka| !kafka.uses_zookeeper());

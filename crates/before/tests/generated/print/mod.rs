@@ -69,7 +69,8 @@ pub(super) fn request(case: &Case, history: &History) -> Request {
 /// The topics of a source that lacks the second topic under these gaps.
 fn covered_topics<'a>(case: &'a Case, gaps: &[Gap]) -> Vec<&'a Topic> {
     let is_partial = case.gap.is_some_and(|gap| {
-        matches!(gap, Gap::TopicCreated | Gap::TopicOnlyInOffsets) || gaps.contains(&gap)
+        matches!(gap, Gap::TopicCreated | Gap::TopicOnlyInOffsets | Gap::Ellipsis)
+            || gaps.contains(&gap)
     });
     case.topics.iter().filter(|topic| !is_partial || topic.name != OTHER).collect()
 }

@@ -28,6 +28,7 @@ pub(super) fn below_description(case: &Case, current: &State) -> String {
         Some(Gap::TopicOnlyInOffsets) => {
             format!("$ cat replication-offset-checkpoint\n0\n1\n{OTHER} 0 5\n")
         }
+        Some(Gap::Ellipsis) => "...\n".to_owned(),
         _ => String::new(),
     };
     for broker in &current.brokers {

@@ -22,7 +22,7 @@ kinds! {
     Running, RunningBrokers, AnsweringBrokers, UnexplainedList, Fenced, Unreachable,
     Rack, Directories, Cordoned, Volumes, Setting, Throttle, DefaultThrottle, PlannedThrottle,
     Quorum, QuorumFailed, Voters, CombinedNodes, Controller, Mode, Release, Feature,
-    Changed, Stopped, Logged, Doubt,
+    Format, RacksListed, TopicCount, Gap, ServerLog, Changed, Stopped, Logged, Doubt,
 }
 
 /// How a cell's answer relates to the snapshot's.
@@ -215,7 +215,13 @@ impl Kind {
                 cell(TopicCreatedSinceDescribed, NoBetter),
             ],
             Kind::Stopped => stopped(Command),
-            Kind::Logged => stopped(Source::Log),
+            Kind::Format => vec![cell(BrokerRebuilding, Same)],
+            Kind::RacksListed => cell(SharedRacks, Same)
+                .in_sources(&[ApiVersions, Endpoints], |case, source| case.sources.racks = source),
+            Kind::TopicCount => vec![cell(HighMinimum, Same).described_by(Format::Kcat)],
+            Kind::Gap => cell(UndescribedTopic, NoBetter)
+                .in_sources(&[Nothing], |case, _| case.gap = Some(Gap::Ellipsis)),
+            Kind::ServerLog | Kind::Logged => stopped(Source::Log),
             Kind::Doubt => cell(VoterDown, Same)
                 .described_by(Format::TwoSnapshots)
                 .in_sources(&[Nothing], lose_quorum),

@@ -17,6 +17,7 @@ use std::borrow::Cow;
 
 use highwater_input::{cleaned, is_noise, strip_markup};
 
+use super::inventory::ClusterFact;
 use super::{Paste, count_line_breaks, harmless, has_topic_data, reader, with_topics};
 use crate::described::{DescriptionError, Wanted};
 use compose::Format;
@@ -124,15 +125,16 @@ fn read_with<'a>(
     blocks.extend(log.is_explained().then(|| Block::Log(Box::new(log))));
     let mut paste = reader::Reader::read(&texts, other_lines).and_then(|mut read| {
         read.paste.log_ages = log_ages;
-        read.paste.has_server_log =
-            summaries.iter().any(|summary| summary.is_server_log && summary.has_log_format);
         let empty = inputs
             .iter()
             .zip(summaries)
             .filter(|(input, it)| it.bytes == 0 && !input.name.is_empty());
         read.paste.empty_inputs = empty.map(|(input, _)| input.name.to_owned()).collect();
         let mut lines = 0;
-        for (input, text) in inputs.iter().zip(&texts) {
+        for ((input, summary), text) in inputs.iter().zip(summaries).zip(&texts) {
+            if summary.is_server_log && summary.has_log_format {
+                read.paste.inventory.add_cluster(lines + 1, ClusterFact::ServerLog);
+            }
             read.paste.inputs.push((input.name.to_owned(), lines));
             lines += count_line_breaks(text) + 1;
         }

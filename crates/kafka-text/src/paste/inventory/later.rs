@@ -49,6 +49,12 @@ impl ClusterFact {
             ClusterFact::ConfiguredVersion(_)
             | ClusterFact::Releases(_)
             | ClusterFact::Volumes { .. } => return None,
+            // A later output does not complete an earlier one.
+            ClusterFact::TopicCount(_) | ClusterFact::Gap(_) => return None,
+            // These describe a source.
+            ClusterFact::Format(_) | ClusterFact::RacksListed | ClusterFact::ServerLog => {
+                return None;
+            }
             // These are no states.
             ClusterFact::UnexplainedList(_) | ClusterFact::Changed(..) | ClusterFact::Doubt(_) => {
                 return None;

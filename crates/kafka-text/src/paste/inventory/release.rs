@@ -1,10 +1,11 @@
 //! What the sources say about the release, the metadata mode and the finalized levels. Typed options are left out.
 
+use std::collections::BTreeSet;
 use std::ops::RangeInclusive;
 
 use highwater_protocol::version::{MetadataMode, Release};
 
-use super::{ClusterFact, Inventory};
+use super::{ClusterFact, Hint, Inventory};
 
 /// A finalized level that decides a rule.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -48,6 +49,7 @@ pub struct ReleaseFacts {
     /// Unknown if two sources disagree.
     pub elr: Option<bool>,
     pub features: Features,
+    pub hints: BTreeSet<Hint>,
     pub is_from_snapshot: bool,
 }
 
@@ -74,6 +76,7 @@ impl Inventory {
                 ClusterFact::Mode(MetadataMode::ZooKeeper) => zookeeper = Some(line),
                 ClusterFact::Mode(MetadataMode::KRaft) => kraft = Some(line),
                 ClusterFact::Quorum(ref quorum) if !quorum.voters.is_empty() => kraft = Some(line),
+                ClusterFact::Format(hint) => _ = facts.hints.insert(hint),
                 ClusterFact::Voters(_) => has_voters = true,
                 ClusterFact::Feature(Feature::Metadata(level)) => {
                     (facts.features.metadata, kraft) = (Some(level), Some(line));

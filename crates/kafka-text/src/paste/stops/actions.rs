@@ -1,5 +1,7 @@
 //! Reads what a shell command stops or starts. In doubt, its target may be a broker.
 
+use super::programs::{suggests_stop, words_of};
+
 /// The last parts of the names of what is known not to be a broker.
 const OTHER_TARGETS: &[&str] = &[
     "akhq",
@@ -25,7 +27,7 @@ const RESOURCE_KINDS: &[&str] =
 const OTHER_KINDS: &[&str] =
     &["configmap", "image", "job", "kafkatopic", "kafkauser", "network", "pvc", "secret", "volume"];
 const RESOURCE_CHANGES: &[&str] =
-    &["annotate", "apply", "edit", "patch", "replace", "rollback", "upgrade"];
+    &["annotate", "apply", "edit", "patch", "replace", "rollback", "set", "upgrade"];
 const OPTIONS_WITH_VALUE: &[&str] = &[
     "--context",
     "--for",
@@ -37,64 +39,6 @@ const OPTIONS_WITH_VALUE: &[&str] = &[
     "--timeout",
     "-n",
     "-s",
-];
-
-/// Parts of the names of scripts, playbooks, modules and cloud commands that stop or restart something.
-const DISRUPTIONS: &[&str] = &[
-    "bounce",
-    "deallocate",
-    "decommission",
-    "destroy",
-    "drain",
-    "evict",
-    "kill",
-    "maintenance",
-    "poweroff",
-    "reboot",
-    "recreate",
-    "redeploy",
-    "reset",
-    "restart",
-    "restarted",
-    "roll",
-    "rolling",
-    "shutdown",
-    "stop",
-    "stopped",
-    "suspend",
-    "terminate",
-    "upgrade",
-];
-/// Programs that apply a configuration whose content is not in the command.
-const DEPLOYMENTS: &[&[&str]] = &[
-    &["ansible-playbook"],
-    &["argocd", "sync"],
-    &["chef-client"],
-    &["flux", "reconcile"],
-    &["pulumi", "up"],
-    &["puppet", "agent"],
-    &["salt", "state.apply"],
-    &["terraform", "apply"],
-];
-/// Programs whose arguments are only files, topics or text.
-const READERS: &[&str] = &[
-    "cat",
-    "cd",
-    "echo",
-    "export",
-    "head",
-    "highwater",
-    "jq",
-    "kafkacat",
-    "kcat",
-    "less",
-    "logs",
-    "ls",
-    "nano",
-    "tail",
-    "tee",
-    "vi",
-    "vim",
 ];
 
 #[derive(Clone, Copy, PartialEq)]
@@ -164,11 +108,11 @@ impl Target {
 pub(super) fn of(line: &str) -> Vec<(Effect, Target)> {
     let (mut actions, mut host) = (Vec::new(), prompt_host(line));
     for program in line.split(['|', ';', '&']) {
-        let words = program.split([' ', '\t', '"', '\'']).filter(|word| !["", "\\"].contains(word));
-        let words = Vec::from_iter(words.take_while(|word| !word.ends_with("grep")));
+        let words = Vec::from_iter(words_of(program).take_while(|word| !word.ends_with("grep")));
         host = ssh_host(&words).unwrap_or(host);
         let known = action(&words);
-        if known.as_ref().is_none_or(|(effect, _)| *effect == Effect::Start) && may_disrupt(&words)
+        if known.as_ref().is_none_or(|(effect, _)| *effect == Effect::Start)
+            && suggests_stop(&words)
         {
             actions.push((Effect::Unknown, Target { host: host.to_owned(), name: Name::All }));
         }
@@ -181,30 +125,14 @@ pub(super) fn of(line: &str) -> Vec<(Effect, Target)> {
     actions
 }
 
-/// Whether a command of no known form may stop a broker, as `aws ec2 stop-instances` and `./restart-broker.sh` do.
-fn may_disrupt(words: &[&str]) -> bool {
-    let after_prompt =
-        words.iter().take(4).position(|word| word.ends_with(['$', '#', '%', '>', '❯']));
-    let words = &words[after_prompt.map_or(0, |prompt| prompt + 1)..];
-    let names = words.iter().filter_map(|word| word.rsplit('/').next());
-    let names = Vec::from_iter(names.take_while(|name| !name.starts_with(['>', '#'])));
-    let names_disruption =
-        |name: &&str| name.split(['-', '_', '.', '=', ':']).any(|part| DISRUPTIONS.contains(&part));
-    // The arguments of Kafka's tools are read as changes, and can continue on further lines.
-    let takes_names = |name: &&str| {
-        READERS.contains(name)
-            || name.starts_with("kafka-") && name.ends_with(".sh") && !names_disruption(name)
-            || [
-                "--bootstrap-server",
-                "--topic",
-                "--group",
-                "--entity-name",
-                "--reassignment-json-file",
-            ]
-            .contains(name)
-    };
-    names.iter().take_while(|name| !takes_names(name)).any(names_disruption)
-        || DEPLOYMENTS.iter().any(|command| command.iter().all(|word| names.contains(word)))
+/// Whether a program has a form whose effect [`of`] knows.
+pub(super) fn has_known_effect(words: &[&str]) -> bool {
+    let has = |wanted: &str| words.contains(&wanted);
+    // `docker compose up` recreates a container whose definition has changed. In the foreground, the log shows that.
+    let shows_log = (has("compose") || has("docker-compose"))
+        && !["-d", "--detach", "--wait"].into_iter().any(has);
+    let only_logs_in = ssh_operands(words).count() == 1;
+    only_logs_in || action(words).is_some() && (!has("up") || shows_log || has("--no-recreate"))
 }
 
 /// `ops@kafka-3:~$`
@@ -214,8 +142,13 @@ fn prompt_host(line: &str) -> &str {
 }
 
 fn ssh_host<'a>(words: &[&'a str]) -> Option<&'a str> {
-    let start = words.iter().position(|word| *word == "ssh")?;
-    operands(&words[start..], &["-F", "-J", "-i", "-l", "-o", "-p"]).next()?.rsplit('@').next()
+    ssh_operands(words).next()?.rsplit('@').next()
+}
+
+/// The host and the remote command.
+fn ssh_operands<'a>(words: &[&'a str]) -> impl Iterator<Item = &'a str> {
+    let start = words.iter().position(|word| *word == "ssh").unwrap_or(words.len());
+    operands(&words[start..], &["-F", "-J", "-L", "-i", "-l", "-o", "-p"])
 }
 
 /// The words after the first, without options, redirections and a comment.

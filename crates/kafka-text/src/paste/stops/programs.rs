@@ -1,0 +1,148 @@
+//! Judges a program by its name and arguments, if it has none of the forms of a stop or a start.
+
+/// Parts of the names of scripts, playbooks, modules and cloud commands that stop or restart something.
+const DISRUPTIONS: &[&str] = &[
+    "bounce",
+    "deallocate",
+    "decommission",
+    "destroy",
+    "drain",
+    "evict",
+    "kill",
+    "maintenance",
+    "poweroff",
+    "reboot",
+    "recreate",
+    "redeploy",
+    "reset",
+    "restart",
+    "restarted",
+    "roll",
+    "rolling",
+    "shutdown",
+    "stop",
+    "stopped",
+    "suspend",
+    "terminate",
+    "upgrade",
+];
+/// Programs that apply a configuration whose content is not in the command.
+const DEPLOYMENTS: &[&[&str]] = &[
+    &["ansible-playbook"],
+    &["argocd", "sync"],
+    &["chef-client"],
+    &["flux", "reconcile"],
+    &["pulumi", "up"],
+    &["puppet", "agent"],
+    &["salt", "state.apply"],
+    &["terraform", "apply"],
+];
+/// Programs whose arguments are only files, topics or text.
+const READERS: &str =
+    "cat cd echo export head highwater jq kafkacat kcat less logs ls nano tail tee vi vim";
+/// Other programs, subcommands and options that stop no broker. `rm` is judged by its arguments.
+const HARMLESS: &str = "--describe --dry-run --help --list --version --zookeeper \
+    alias awk chmod clear code config cp cut date describe df diff dig done du egrep exit fi for free get grep gzip \
+    history hostname inspect journalctl list login logout mkdir more nc netstat nslookup ping plan popd port-forward \
+    printf ps pushd pwd rm scp script set sleep sort source ss stat status stern tar top touch uniq unset \
+    uptime version wc wget which whoami yq zcat zkCli zookeeper-shell";
+/// The options of Kafka's tools. What those tools change is read from their arguments and their output.
+const TOOL_OPTIONS: &str =
+    "--bootstrap-server --entity-name --group --reassignment-json-file --topic";
+/// What follows `kafka-` in the names of those tools.
+const TOOLS: &str = "acls broker-api-versions client-metrics cluster configs console-consumer console-producer \
+    console-share-consumer consumer-groups consumer-perf-test delegation-tokens delete-records dump-log e2e-latency \
+    features get-offsets groups jmx leader-election log-dirs metadata-quorum metadata-shell preferred-replica-election \
+    producer-perf-test reassign-partitions replica-verification run-class share-groups storage streams-groups topics \
+    transactions verifiable-consumer verifiable-producer";
+const SHELLS: &str = "bash sh su sudo zsh";
+const SCRIPT_ENDS: [&str; 4] = [".bat", ".ps1", ".py", ".sh"];
+
+fn has(list: &str, word: &str) -> bool {
+    list.split(' ').any(|listed| listed == word)
+}
+
+pub(super) fn words_of(program: &str) -> impl Iterator<Item = &str> {
+    program.split([' ', '\t', '"', '\'']).filter(|word| !["", "\\"].contains(word))
+}
+
+/// The prompt, and the words up to a redirection or a comment.
+fn split_prompt<'a>(words: &'a [&'a str]) -> (&'a [&'a str], &'a [&'a str]) {
+    let ends_prompt = |word: &&str| {
+        word.ends_with(['$', '#', '%', '❯']) || word.ends_with('>') && word.contains(['\\', '/'])
+    };
+    let end = words.iter().take(4).position(ends_prompt);
+    let (prompt, rest) = words.split_at(end.map_or(0, |end| end + 1));
+    let length = rest.iter().take_while(|word| !word.starts_with(['>', '#'])).count();
+    (prompt, &rest[..length])
+}
+
+fn file_name(word: &str) -> &str {
+    word.rsplit(['/', '\\']).next().unwrap_or(word)
+}
+
+fn is_tool(name: &str) -> bool {
+    let stem = name.trim_end_matches(".sh").trim_end_matches(".bat");
+    has(TOOL_OPTIONS, name) || stem.strip_prefix("kafka-").is_some_and(|tool| has(TOOLS, tool))
+}
+
+/// Whether a name suggests a stop, as in `aws ec2 stop-instances` and `./restart-broker.sh`.
+pub(super) fn suggests_stop(words: &[&str]) -> bool {
+    let names = Vec::from_iter(split_prompt(words).1.iter().map(|word| file_name(word)));
+    let mut own = names.iter().take_while(|name| !has(READERS, name) && !is_tool(name));
+    let is_disruption = |name: &&str| {
+        !name.starts_with("--no-")
+            && name.split(['-', '_', '.', '=', ':']).any(|part| DISRUPTIONS.contains(&part))
+    };
+    own.any(is_disruption)
+        || DEPLOYMENTS.iter().any(|command| command.iter().all(|word| names.contains(word)))
+}
+
+/// Whether a line runs a program that may do anything. `is_known` tells the forms that are read elsewhere.
+pub(super) fn has_unknown(line: &str, is_known: fn(&[&str]) -> bool) -> bool {
+    let (commands, filters) = line.split_once('|').unwrap_or((line, ""));
+    let is_typed = has_prompt(commands);
+    // A heading, a remark and a filter's pattern have free text, so only a script counts there.
+    let commands = commands.split([';', '&']).map(|program| (program, !is_typed));
+    let filters = filters.split(['|', ';', '&']).map(|program| (program, true));
+    commands.chain(filters).any(|(program, is_free_text)| {
+        let words = Vec::from_iter(words_of(program));
+        let (_, command) = split_prompt(&words);
+        (!is_free_text || runs_script(command)) && !is_harmless(command) && !is_known(&words)
+    })
+}
+
+/// Whether a line has a prompt that can't be the sign of a remark or a percentage.
+fn has_prompt(line: &str) -> bool {
+    let words = Vec::from_iter(words_of(line).take(4));
+    let Some(end) = split_prompt(&words).0.last() else { return false };
+    !line.starts_with('#') && (!end.ends_with('%') || words[0].contains('@'))
+}
+
+fn runs_script(words: &[&str]) -> bool {
+    words
+        .iter()
+        .any(|word| word.starts_with("./") || SCRIPT_ENDS.iter().any(|end| word.ends_with(end)))
+}
+
+/// Whether a command is empty, sets variables or opens a shell, as `sudo su - kafka` does.
+fn only_prepares_shell(words: &[&str]) -> bool {
+    let previous = std::iter::once(&"").chain(words);
+    let is_operand = |(word, previous): &(&&str, &&str)| {
+        let is_user = ["-", "-iu", "-u", "su"].contains(previous);
+        !is_user
+            && !word.starts_with('-')
+            && !word.contains('=')
+            && word.contains(char::is_alphabetic)
+    };
+    let last = words.iter().zip(previous).filter(is_operand).last();
+    words.first() == Some(&".") || last.is_none_or(|(word, _)| has(SHELLS, file_name(word)))
+}
+
+fn is_harmless(words: &[&str]) -> bool {
+    let mut names = words.iter().map(|word| file_name(word.split('=').next().unwrap_or(word)));
+    let is_listed = |name: &str| {
+        has(READERS, name) || has(HARMLESS, name.trim_end_matches(".sh")) || is_tool(name)
+    };
+    only_prepares_shell(words) || names.any(is_listed)
+}
