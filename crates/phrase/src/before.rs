@@ -360,6 +360,7 @@ messages! {
     logged_isr(line, text) = BeforeLoggedIsr;
     #[doc(hidden)]
     stop_command(line, text) = BeforeStopCommand;
+    unknown_program(line, text) = BeforeUnknownProgram;
     stop_not_shown(line, text) = BeforeStopNotShown;
     misplaced_plan(line) = BeforeMisplacedPlan;
     only_sizes() = BeforeOnlySizes;

@@ -78,6 +78,7 @@ fn a_command_of_another_form_outdates_the_description_above_it() {
         ("aws ec2 stop-instances --instance-ids i-0a", false),
         ("aws kafka reboot-broker --broker-ids 3", false),
         ("docker compose up -d --force-recreate kafka-3", false),
+        ("kubectl set image sts/kafka kafka=kafka:4.1 > /dev/null", false),
         ("./restart-broker.sh 3", false),
         ("bin/kafka-rolling.sh", false),
         ("salt kafka-3 service.stop kafka", false),
@@ -110,7 +111,11 @@ fn an_unknown_program_without_output_outdates_the_description_above_it() {
         "$ ./do.sh 3",
         "$ su kafka -c ./do.sh",
         "$ for id in 2 3; do step2 $id; done",
-        "$ kubectl set image sts/kafka kafka=kafka:4.1 > /dev/null",
+        "➜  ~ dcdn kafka-2",
+        "➜  gitops git:(main) ✗ git push -q origin main",
+        "# /usr/local/sbin/maint kafka2",
+        "# iptables -A INPUT -j DROP",
+        "# maint kafka2\n# kafka-topics.sh --describe --unavailable-partitions",
         "ops@mac ~ % step2 3",
         "➜  ops ./step2 3",
         "$ bash do.sh 3 > /dev/null 2>&1",
@@ -126,16 +131,21 @@ fn an_unknown_program_without_output_outdates_the_description_above_it() {
         "PS C:\\ops> .\\step2.ps1",
     ] {
         let (below, above) = (format!("{healthy}{command}\n"), format!("{command}\n{healthy}"));
-        assert_answer(&below, json!({"restart": 1}), Some(false), "may have stopped a broker");
+        assert_answer(&below, json!({"restart": 1}), Some(false), "effect is not known");
         assert!(passes(format!("{below}$ kafka-topics.sh --describe\n{healthy}")), "{command}");
         assert!(passes(above), "{command}");
     }
-    let quorum = &healthy[healthy.find("NodeId").unwrap()..];
+    let (topics, quorum) = healthy.split_at(healthy.find("NodeId").unwrap());
+    assert!(!passes(format!("{topics}$ ./patch-node.sh kafka2\n{quorum}")));
     for command in [
         "$",
         "ops@bastion:~$ ",
         "➜  ~ ",
         "➜  kafka git:(main) ✗ clear",
+        "➜  kafka git:(main) ✗ git add restart-notes.md",
+        "PS C:\\kafka> $env:KAFKA_HEAP_OPTS = \"-Xmx512m\"",
+        "$ sudo kinit -kt ops.keytab ops\n[sudo] password for ops: ",
+        "## Quorum before the restart",
         "# now the quorum",
         "## Step 2: check/verify",
         "$ # nothing else",
@@ -150,6 +160,11 @@ fn an_unknown_program_without_output_outdates_the_description_above_it() {
         "$ kt --describe --under-replicated-partitions",
         "$ docker exec broker \\\n  kafka-topics --bootstrap-server b:9092 --describe --unavailable-partitions",
         "$ grep -E 'WARN|ERROR' server.log 2>&1 | awk '{print $1; n++}'",
+        &format!(
+            "$ kt audit\n{}$ kt clicks\n{}",
+            topic("audit", 2, &["1,2,3/1,2,3"]),
+            topic("clicks", 2, &["1,2,3/1,2,3"])
+        ),
         "$ ./version.sh\n3.9.0",
         &format!("$ ./quorum.sh\n\n{quorum}"),
     ] {

@@ -44,6 +44,8 @@ pub enum Doubt {
     LoggedLeaderChange(Quote),
     /// The command on this line may have stopped a broker after the partitions were described.
     StopCommand(Quote),
+    /// This line runs an unknown program, possibly after the partitions were described.
+    UnknownProgram(Quote),
     /// This line changes the cluster, and may be newer than the output that it concerns.
     ChangeCommand(Quote),
     /// The command on this line stopped a broker before the partitions were described, and they don't show that yet.

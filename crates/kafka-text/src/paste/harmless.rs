@@ -26,6 +26,8 @@ const NOISE_STARTS: &[&str] = &[
     "WARNING: Due to limitations in metric names",
     "Warning: Permanently added",
     "Last login: ",
+    "[sudo] password for ",
+    "Switched to context ",
     "egrep: warning: egrep is obsolescent",
     "Defaulted container",
     "Defaulting container name",

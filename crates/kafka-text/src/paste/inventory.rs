@@ -135,6 +135,8 @@ pub enum ClusterFact {
 pub enum Change {
     /// A broker may have stopped.
     Stop,
+    /// A program has run that is not known to be harmless.
+    UnknownProgram,
     /// Any partition or its inherited settings may have changed.
     Partitions,
     /// `--execute` without a confirmation, which may be what the user is about to run.

@@ -49,6 +49,7 @@ impl Reader {
         offline: &[u32],
         line: usize,
     ) -> Parsed<()> {
+        self.stops.note_description(line);
         validate(&new, line)?;
         let described = &mut self.paste.topics[topic].described;
         let record = self.paste.inventory.topic(&described.name);

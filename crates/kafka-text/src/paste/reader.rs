@@ -66,7 +66,7 @@ pub(super) struct Reader {
     /// The line on which it begins.
     pub(super) command_line: usize,
     command_continues: bool,
-    stops: Stops,
+    pub(super) stops: Stops,
     has_gap: bool,
     /// The first line of the current input.
     pub(super) first_line: usize,
@@ -160,6 +160,7 @@ impl Reader {
             return self.end_record();
         }
         if topics::is_output(text) {
+            self.stops.note_description(self.line);
             self.quorum.is_awaited = false;
             self.check_end(text);
             return self.topics_line(text);

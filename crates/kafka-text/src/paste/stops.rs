@@ -19,11 +19,15 @@ pub(super) struct Stops {
     latest: (String, usize),
     /// The latest command with all its lines, until its output shows what it did.
     unexplained: Option<(Quote, String)>,
+    has_output: bool,
+    /// Whether `#` is a prompt here, and not the sign of a remark.
+    has_root_prompt: bool,
 }
 
 impl Stops {
     pub(super) fn read(&mut self, line: usize, command: &str, inventory: &mut Inventory) {
         let quote = Quote::new(line, command);
+        self.has_root_prompt |= programs::shows_root_prompt(command);
         self.note_unexplained(&quote, command, inventory);
         let actions = actions::of(command);
         self.latest = (quote.text.clone(), line + actions.len());
@@ -50,20 +54,28 @@ impl Stops {
         } else {
             self.end_command(inventory);
             self.unexplained = Some((quote.clone(), command.to_owned()));
+            self.has_output = false;
         }
     }
 
-    /// Notes that the latest command has printed the output of a known tool, as an alias or a wrapper does.
-    pub(super) fn note_output(&mut self) {
-        self.unexplained = None;
+    /// Notes a line of a description, which is newer than whatever else its command did.
+    pub(super) fn note_description(&mut self, line: usize) {
+        self.unexplained.take_if(|(quote, _)| quote.line <= line);
     }
 
-    /// An unknown program without such output may have stopped a broker.
+    /// Notes the output of a known tool. A script that restarts a broker can print that too, so the name has to fit.
+    pub(super) fn note_output(&mut self) {
+        if !std::mem::replace(&mut self.has_output, true) {
+            self.unexplained.take_if(|(_, command)| programs::suggests_query(command));
+        }
+    }
+
+    /// An unknown program that its output has not explained may have stopped a broker.
     fn end_command(&mut self, inventory: &mut Inventory) {
         if let Some((quote, command)) = self.unexplained.take()
-            && programs::has_unknown(&command, actions::has_known_effect)
+            && programs::has_unknown(&command, self.has_root_prompt, actions::has_known_effect)
         {
-            inventory.add_cluster(quote.line, ClusterFact::Changed(Change::Stop, quote));
+            inventory.add_cluster(quote.line, ClusterFact::Changed(Change::UnknownProgram, quote));
         }
     }
 

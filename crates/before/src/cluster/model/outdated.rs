@@ -60,9 +60,10 @@ impl Model {
             };
             match change {
                 Change::UnconfirmedPlan if may_be_intended => true,
-                Change::Stop | Change::Partitions | Change::UnconfirmedPlan => {
-                    is_above(Some(described))
-                }
+                Change::Stop
+                | Change::UnknownProgram
+                | Change::Partitions
+                | Change::UnconfirmedPlan => is_above(Some(described)),
                 Change::Reassigned(name, number) => {
                     let record = inventory.topics.get(name);
                     let mut descriptions =
@@ -99,13 +100,16 @@ impl Model {
                 }
             }
         };
-        let (mut outdating, mut stopped) = (None, Vec::new());
+        let (mut outdating, mut unknown, mut stopped) = (None, None, Vec::new());
         for entry in commands {
             match &entry.fact {
                 ClusterFact::Changed(change, _)
                     if outdating.is_some() || is_shown(change, entry.line) => {}
                 ClusterFact::Changed(Change::Stop, quote) => {
                     outdating = Some(Doubt::StopCommand(quote.clone()))
+                }
+                ClusterFact::Changed(Change::UnknownProgram, quote) => {
+                    unknown.get_or_insert_with(|| Doubt::UnknownProgram(quote.clone()));
                 }
                 ClusterFact::Changed(_, quote) => {
                     outdating = Some(Doubt::ChangeCommand(quote.clone()))
@@ -116,8 +120,8 @@ impl Model {
         }
         let not_shown =
             stopped.last().filter(|_| stopped.len() > self.count_gone(topics.into_values()));
-        self.doubts
-            .extend(outdating.or(not_shown.map(|quote| Doubt::StopNotShown((*quote).clone()))));
+        let not_shown = not_shown.map(|quote| Doubt::StopNotShown((*quote).clone()));
+        self.doubts.extend(outdating.or(not_shown).or(unknown));
     }
 
     /// The number of brokers with replicas that are in no ISR of a partition with a leader, and that no tool lists as running.

@@ -44,6 +44,7 @@ impl Analysis {
             }),
             Doubt::LoggedIsr(quote) => quoting(quote, text::logged_isr),
             Doubt::StopCommand(quote) => quoting(quote, text::stop_command),
+            Doubt::UnknownProgram(quote) => quoting(quote, text::unknown_program),
             Doubt::ChangeCommand(quote) => quoting(quote, checks::change_command),
             Doubt::StopNotShown(quote) => quoting(quote, text::stop_not_shown),
             Doubt::Plan(line) => self.at_line(*line, |line| text::misplaced_plan(lang, line)),

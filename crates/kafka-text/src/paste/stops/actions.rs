@@ -107,6 +107,7 @@ impl Target {
 /// What the programs of a command line do, in their order. The arguments of `grep` are only searched for.
 pub(super) fn of(line: &str) -> Vec<(Effect, Target)> {
     let (mut actions, mut host) = (Vec::new(), prompt_host(line));
+    let line = without_planned_restart(line);
     for program in line.split(['|', ';', '&']) {
         let words = Vec::from_iter(words_of(program).take_while(|word| !word.ends_with("grep")));
         host = ssh_host(&words).unwrap_or(host);
@@ -133,6 +134,13 @@ pub(super) fn has_known_effect(words: &[&str]) -> bool {
         && !["-d", "--detach", "--wait"].into_iter().any(has);
     let only_logs_in = ssh_operands(words).count() == 1;
     only_logs_in || action(words).is_some() && (!has("up") || shows_log || has("--no-recreate"))
+}
+
+/// The heading `## Quorum before the restart` is about the restart in question.
+fn without_planned_restart(line: &str) -> &str {
+    let lower = line.to_ascii_lowercase();
+    let ends = [" before the restart", " before restart", " before restarting"];
+    ends.iter().find_map(|end| lower.strip_suffix(end)).map_or(line, |rest| &line[..rest.len()])
 }
 
 /// `ops@kafka-3:~$`

@@ -42,10 +42,11 @@ const READERS: &str =
     "cat cd echo export head highwater jq kafkacat kcat less logs ls nano tail tee vi vim";
 /// Other programs, subcommands and options that stop no broker. `rm` is judged by its arguments.
 const HARMLESS: &str = "--describe --dry-run --help --list --version --zookeeper \
-    alias awk chmod clear code config cp cut date describe df diff dig done du egrep exit fi for free get grep gzip \
-    history hostname inspect journalctl list login logout mkdir more nc netstat nslookup ping plan popd port-forward \
-    printf ps pushd pwd rm scp script set sleep sort source ss stat status stern tar top touch uniq unset \
-    uptime version wc wget which whoami yq zcat zkCli zookeeper-shell";
+    Get-ChildItem Get-Content Get-Date Set-Location alias awk chmod chown clear cls code config cp cut daemon-reload \
+    date describe df diff dig dir done du egrep exit fi for free get grep gzip history hostname inspect is-active \
+    journalctl keytool kinit klist kubectx kubens list ll login logout man mkdir more nc netstat notepad nslookup \
+    openssl ping plan popd port-forward printf ps pushd pwd rm scp script sed set sleep sort source ss stat status stern \
+    tar top touch type uniq unset unzip uptime version wc wget which whoami yq zcat zkCli zookeeper-shell";
 /// The options of Kafka's tools. What those tools change is read from their arguments and their output.
 const TOOL_OPTIONS: &str =
     "--bootstrap-server --entity-name --group --reassignment-json-file --topic";
@@ -55,6 +56,9 @@ const TOOLS: &str = "acls broker-api-versions client-metrics cluster configs con
     features get-offsets groups jmx leader-election log-dirs metadata-quorum metadata-shell preferred-replica-election \
     producer-perf-test reassign-partitions replica-verification run-class share-groups storage streams-groups topics \
     transactions verifiable-consumer verifiable-producer";
+/// Parts of the names of scripts that only print the output of those tools.
+const QUERIES: &str = "brokers check config configs describe dirs features get groups health info lag list quorum \
+    show sizes snapshot status topic topics verify version versions";
 const SHELLS: &str = "bash sh su sudo zsh";
 const SCRIPT_ENDS: [&str; 4] = [".bat", ".ps1", ".py", ".sh"];
 
@@ -71,7 +75,13 @@ fn split_prompt<'a>(words: &'a [&'a str]) -> (&'a [&'a str], &'a [&'a str]) {
     let ends_prompt = |word: &&str| {
         word.ends_with(['$', '#', '%', '❯']) || word.ends_with('>') && word.contains(['\\', '/'])
     };
-    let end = words.iter().take(4).position(ends_prompt);
+    let end = match words {
+        // Oh My Zsh shows the directory, the branch, and a mark for uncommitted changes.
+        ["➜", _, rest @ ..] => Some(
+            1 + rest.iter().take_while(|word| word.starts_with("git:(") || **word == "✗").count(),
+        ),
+        _ => words.iter().take(4).position(ends_prompt),
+    };
     let (prompt, rest) = words.split_at(end.map_or(0, |end| end + 1));
     let length = rest.iter().take_while(|word| !word.starts_with(['>', '#'])).count();
     (prompt, &rest[..length])
@@ -81,9 +91,18 @@ fn file_name(word: &str) -> &str {
     word.rsplit(['/', '\\']).next().unwrap_or(word)
 }
 
+fn parts(name: &str) -> impl Iterator<Item = &str> {
+    name.split(['-', '_', '.', '=', ':'])
+}
+
 fn is_tool(name: &str) -> bool {
     let stem = name.trim_end_matches(".sh").trim_end_matches(".bat");
     has(TOOL_OPTIONS, name) || stem.strip_prefix("kafka-").is_some_and(|tool| has(TOOLS, tool))
+}
+
+/// A push can start a deployment.
+fn is_local_git(words: &[&str]) -> bool {
+    words.first() == Some(&"git") && !words.contains(&"push")
 }
 
 /// Whether a name suggests a stop, as in `aws ec2 stop-instances` and `./restart-broker.sh`.
@@ -91,17 +110,37 @@ pub(super) fn suggests_stop(words: &[&str]) -> bool {
     let names = Vec::from_iter(split_prompt(words).1.iter().map(|word| file_name(word)));
     let mut own = names.iter().take_while(|name| !has(READERS, name) && !is_tool(name));
     let is_disruption = |name: &&str| {
-        !name.starts_with("--no-")
-            && name.split(['-', '_', '.', '=', ':']).any(|part| DISRUPTIONS.contains(&part))
+        !name.starts_with("--no-") && parts(name).any(|part| DISRUPTIONS.contains(&part))
     };
-    own.any(is_disruption)
+    own.any(is_disruption) && !is_local_git(&names)
         || DEPLOYMENTS.iter().any(|command| command.iter().all(|word| names.contains(word)))
 }
 
+/// Whether a name suggests a query, as in `./show-quorum.sh`.
+pub(super) fn suggests_query(line: &str) -> bool {
+    let words = Vec::from_iter(words_of(line));
+    split_prompt(&words)
+        .1
+        .iter()
+        .flat_map(|word| parts(file_name(word)))
+        .any(|part| has(QUERIES, part))
+}
+
+/// Whether a line runs one of Kafka's tools after `#`, which is then the shell's prompt.
+pub(super) fn shows_root_prompt(line: &str) -> bool {
+    line.starts_with("# ")
+        && line.contains(" --")
+        && words_of(line).any(|word| is_tool(file_name(word)))
+}
+
 /// Whether a line runs a program that may do anything. `is_known` tells the forms that are read elsewhere.
-pub(super) fn has_unknown(line: &str, is_known: fn(&[&str]) -> bool) -> bool {
+pub(super) fn has_unknown(
+    line: &str,
+    has_root_prompt: bool,
+    is_known: fn(&[&str]) -> bool,
+) -> bool {
     let (commands, filters) = line.split_once('|').unwrap_or((line, ""));
-    let is_typed = has_prompt(commands);
+    let is_typed = has_prompt(commands, has_root_prompt);
     // A heading, a remark and a filter's pattern have free text, so only a script counts there.
     let commands = commands.split([';', '&']).map(|program| (program, !is_typed));
     let filters = filters.split(['|', ';', '&']).map(|program| (program, true));
@@ -113,10 +152,20 @@ pub(super) fn has_unknown(line: &str, is_known: fn(&[&str]) -> bool) -> bool {
 }
 
 /// Whether a line has a prompt that can't be the sign of a remark or a percentage.
-fn has_prompt(line: &str) -> bool {
-    let words = Vec::from_iter(words_of(line).take(4));
-    let Some(end) = split_prompt(&words).0.last() else { return false };
-    !line.starts_with('#') && (!end.ends_with('%') || words[0].contains('@'))
+fn has_prompt(line: &str, has_root_prompt: bool) -> bool {
+    let words = Vec::from_iter(words_of(line));
+    let is_option = |word: &&str| word.starts_with('-') && word.contains(char::is_alphabetic);
+    match split_prompt(&words) {
+        (["#"], command) => {
+            has_root_prompt
+                || command.first().is_some_and(|program| program.starts_with('/'))
+                || command.iter().any(is_option)
+        }
+        ([first, .., last] | [first @ last], _) => {
+            !first.starts_with('#') && (!last.ends_with('%') || first.contains('@'))
+        }
+        ([], _) => false,
+    }
 }
 
 fn runs_script(words: &[&str]) -> bool {
@@ -136,7 +185,8 @@ fn only_prepares_shell(words: &[&str]) -> bool {
             && word.contains(char::is_alphabetic)
     };
     let last = words.iter().zip(previous).filter(is_operand).last();
-    words.first() == Some(&".") || last.is_none_or(|(word, _)| has(SHELLS, file_name(word)))
+    matches!(words, [".", ..] | [_, "=", ..])
+        || last.is_none_or(|(word, _)| has(SHELLS, file_name(word)))
 }
 
 fn is_harmless(words: &[&str]) -> bool {
@@ -144,5 +194,5 @@ fn is_harmless(words: &[&str]) -> bool {
     let is_listed = |name: &str| {
         has(READERS, name) || has(HARMLESS, name.trim_end_matches(".sh")) || is_tool(name)
     };
-    only_prepares_shell(words) || names.any(is_listed)
+    only_prepares_shell(words) || is_local_git(words) || names.any(is_listed)
 }
