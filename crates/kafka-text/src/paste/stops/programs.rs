@@ -40,13 +40,20 @@ const DEPLOYMENTS: &[&[&str]] = &[
 /// Programs whose arguments are only files, topics or text.
 const READERS: &str =
     "cat cd echo export head highwater jq kafkacat kcat less logs ls nano tail tee vi vim";
-/// Other programs, subcommands and options that stop no broker. `rm` is judged by its arguments.
-const HARMLESS: &str = "--describe --dry-run --help --list --version --zookeeper \
+/// Other programs and subcommands that stop no broker. `rm` is judged by its arguments.
+const HARMLESS: &str = "\
     Get-ChildItem Get-Content Get-Date Set-Location alias awk chmod chown clear cls code config cp cut daemon-reload \
     date describe df diff dig dir done du egrep exit fi for free get grep gzip history hostname inspect is-active \
     journalctl keytool kinit klist kubectx kubens list ll login logout man mkdir more nc netstat notepad nslookup \
-    openssl ping plan popd port-forward printf ps pushd pwd rm scp script sed set sleep sort source ss stat status stern \
-    tar top touch type uniq unset unzip uptime version wc wget which whoami yq zcat zkCli zookeeper-shell";
+    openssl ping plan popd port-forward printf ps pushd pwd rm scp script sed sleep sort source ss stat status stern \
+    tar top touch type uniq unset unzip uptime version wc wget which whoami yq zcat zookeeper-shell";
+/// Options that show that any program only prints something.
+const QUERY_OPTIONS: &str = "--describe --dry-run --help --list";
+/// Words that are followed by the program that they run.
+const PREFIXES: &str = "bash do env nohup sh su sudo then time timeout watch xargs zsh";
+/// Programs that take a subcommand, or a host or a container and then a program.
+const LAUNCHERS: &str =
+    "docker docker-compose helm kubectl nerdctl oc podman service ssh systemctl terraform";
 /// The options of Kafka's tools. What those tools change is read from their arguments and their output.
 const TOOL_OPTIONS: &str =
     "--bootstrap-server --entity-name --group --reassignment-json-file --topic";
@@ -140,6 +147,12 @@ pub(super) fn has_unknown(
     is_known: fn(&[&str]) -> bool,
 ) -> bool {
     let (commands, filters) = line.split_once('|').unwrap_or((line, ""));
+    if filters
+        .split('|')
+        .any(|filter| words_of(filter).last().is_some_and(|last| has(SHELLS, last)))
+    {
+        return true;
+    }
     let is_typed = has_prompt(commands, has_root_prompt);
     // A heading, a remark and a filter's pattern have free text, so only a script counts there.
     let commands = commands.split([';', '&']).map(|program| (program, !is_typed));
@@ -147,7 +160,9 @@ pub(super) fn has_unknown(
     commands.chain(filters).any(|(program, is_free_text)| {
         let words = Vec::from_iter(words_of(program));
         let (_, command) = split_prompt(&words);
-        (!is_free_text || runs_script(command)) && !is_harmless(command) && !is_known(&words)
+        (!is_free_text || command.iter().any(|word| is_script(word)))
+            && !is_harmless(command)
+            && !is_known(&words)
     })
 }
 
@@ -168,14 +183,23 @@ fn has_prompt(line: &str, has_root_prompt: bool) -> bool {
     }
 }
 
-fn runs_script(words: &[&str]) -> bool {
-    words
-        .iter()
-        .any(|word| word.starts_with("./") || SCRIPT_ENDS.iter().any(|end| word.ends_with(end)))
+/// Whether a word names a script that is not known to be harmless.
+fn is_script(word: &str) -> bool {
+    (word.starts_with("./") || SCRIPT_ENDS.iter().any(|end| word.ends_with(end)))
+        && !is_listed(word)
 }
 
-/// Whether a command is empty, sets variables or opens a shell, as `sudo su - kafka` does.
-fn only_prepares_shell(words: &[&str]) -> bool {
+fn is_listed(word: &str) -> bool {
+    let name = file_name(word);
+    // `/data/logs` is no program, and `./status.sh` is not the subcommand `status`.
+    let is_program = name == word || word.contains("bin/");
+    is_tool(name)
+        || ["zkCli.sh", "zookeeper-shell.sh"].contains(&name)
+        || is_program && (has(READERS, name) || has(HARMLESS, name))
+}
+
+/// The words without options, variables, numbers and the user of `su` or `sudo`.
+fn operands<'a>(words: &[&'a str]) -> Vec<&'a str> {
     let previous = std::iter::once(&"").chain(words);
     let is_operand = |(word, previous): &(&&str, &&str)| {
         let is_user = ["-", "-iu", "-u", "su"].contains(previous);
@@ -184,15 +208,22 @@ fn only_prepares_shell(words: &[&str]) -> bool {
             && !word.contains('=')
             && word.contains(char::is_alphabetic)
     };
-    let last = words.iter().zip(previous).filter(is_operand).last();
-    matches!(words, [".", ..] | [_, "=", ..])
-        || last.is_none_or(|(word, _)| has(SHELLS, file_name(word)))
+    words.iter().zip(previous).filter(is_operand).map(|(word, _)| *word).collect()
 }
 
+/// The program decides. An unknown one is not harmless because an argument is `status` or `config`.
 fn is_harmless(words: &[&str]) -> bool {
-    let mut names = words.iter().map(|word| file_name(word.split('=').next().unwrap_or(word)));
-    let is_listed = |name: &str| {
-        has(READERS, name) || has(HARMLESS, name.trim_end_matches(".sh")) || is_tool(name)
-    };
-    only_prepares_shell(words) || is_local_git(words) || names.any(is_listed)
+    let sets_variables = matches!(words, ["." | "set", ..] | [_, "=", ..]);
+    if sets_variables || is_local_git(words) || words.iter().any(|word| has(QUERY_OPTIONS, word)) {
+        return true;
+    }
+    let operands = operands(words);
+    let mut operands = operands.into_iter().skip_while(|word| has(PREFIXES, file_name(word)));
+    let Some(program) = operands.next() else { return true };
+    if has(LAUNCHERS, file_name(program)) {
+        let opens_shell = words.last().is_some_and(|last| has(SHELLS, file_name(last)));
+        return opens_shell || operands.take_while(|word| !is_script(word)).any(is_listed);
+    }
+    let is_alias_of_tool = !is_script(program) && words.contains(&"--bootstrap-server");
+    is_listed(program) || is_alias_of_tool
 }
