@@ -41,7 +41,7 @@ pub fn check(
     progress: &mut dyn FnMut(Progress),
 ) -> Result<Checked, files::Error> {
     let mut blocks = blocks::read(inputs);
-    let Explained { explanation, definitions } = explain_blocks(&blocks, lang)?;
+    let Explained { explanation, definitions, alerts } = explain_blocks(&blocks, lang)?;
     let Some(Block::Topics { texts, paste }) = blocks.pop() else {
         return Ok(Checked::Files(explanation.expect("there is a block of topics or a file")));
     };
@@ -58,7 +58,7 @@ pub fn check(
             files::definitions::add_to(&mut paste, definitions);
             // The analysis objects only to the description as a whole, which begins in the first input.
             Analysis::of_paste(paste, options, progress)
-                .map(Box::new)
+                .map(|analysis| Box::new(analysis.with_alerts(alerts)))
                 .map_err(|error| AnalysisError::new(error, &[""]))
         }
         Err(error) => Err(AnalysisError::new(Objection::Description(error).into(), &texts)),

@@ -16,11 +16,14 @@ mod harm;
 #[doc(hidden)]
 pub mod inputs;
 #[doc(hidden)]
+pub mod markdown;
+#[doc(hidden)]
 pub mod medium;
 mod objection;
 mod own_cluster;
 mod plan;
 mod play;
+mod ranking;
 mod remedies;
 mod shape;
 mod situation;
@@ -34,6 +37,8 @@ use highwater_protocol::Generation;
 pub use harm::{LostShare, Toll};
 pub use objection::Objection;
 pub use plan::{JsonWanted, Place, PlanError, PlanWanted, PlannedChange, PlannedMove, read_plan};
+#[doc(hidden)]
+pub use ranking::Harm;
 pub use situation::Situation;
 pub use trials::{Forecast, Help, Incident, Precaution, Prospect};
 

@@ -35,8 +35,23 @@ impl Objection {
             Objection::Plan(error) => plan(lang, error),
             Objection::NotDescribed(name) => text::not_described(lang, name),
             Objection::TooManyBrokers(name, count) => text::too_many_brokers(lang, name, count),
-            Objection::BadMinimum(topic, value) => text::invalid_min_isr(lang, topic, value),
+            Objection::BadMinimum(topic, value) => {
+                text::invalid_min_isr(lang, topic, quoted(value, lang))
+            }
         }
+    }
+}
+
+/// A quote in parentheses, to follow the number of its line. A line without a quote gets none.
+pub(crate) fn quoted(quote: &str, lang: Lang) -> String {
+    if quote.is_empty() { String::new() } else { format!("{}(\"{quote}\")", lang.pick("", " ")) }
+}
+
+/// What a line should have, and the quote of what it has.
+pub(crate) fn expectation(what: String, quote: &str, lang: Lang) -> String {
+    match quote {
+        "" => highwater_phrase::files::only_expected(lang, what),
+        _ => highwater_phrase::files::expected(lang, what, quote),
     }
 }
 
@@ -70,13 +85,13 @@ fn description(lang: Lang, error: &DescriptionError) -> String {
                 if *is_in_earlier_input { text::two_states_across } else { text::two_states };
             return sentence(lang, error.line, error.found.clone(), *earlier_line);
         }
-        Wanted::KnownFormat if error.found.is_empty() => {
+        Wanted::KnownContent => {
             return format!("{} {}", text::nothing_known(lang), text::known_formats(lang));
         }
         Wanted::KnownFormat => {
             return format!(
                 "{} {}",
-                text::unknown_format(lang, error.line, &error.found),
+                text::unknown_format(lang, error.line, quoted(&error.found, lang)),
                 text::known_formats(lang)
             );
         }
@@ -89,7 +104,7 @@ fn description(lang: Lang, error: &DescriptionError) -> String {
         Wanted::OneSnapshot => return text::second_snapshot(lang, error.line),
         Wanted::VisibleTopics => return text::no_visible_topics(lang),
     };
-    text::description_error(lang, error.line, expected, &error.found)
+    highwater_phrase::files::at_line(lang, error.line, expectation(expected, &error.found, lang))
 }
 
 fn plan(lang: Lang, error: &PlanError) -> String {

@@ -9,7 +9,7 @@ use highwater_scenario::model::{ClusterSetup, Scenario};
 use highwater_scenario::{Text, TopicSetup};
 
 const MAX_BROKERS: usize = BrokerId::MAX.0 as usize + 1;
-const MAX_VOTERS: usize = 5;
+pub(crate) const MAX_VOTERS: usize = 5;
 const MAX_RACK_NAME: usize = 40;
 
 /// `brokers=N` is a count below this, and an id from here on.

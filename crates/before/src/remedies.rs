@@ -93,6 +93,7 @@ impl Setup {
     fn suffers(self, mishap: Mishap) -> bool {
         let Setup { kafka, replicas, minimum, unclean } = self;
         let rules = Possibility {
+            last_in_sync: None,
             kafka,
             min_isr: minimum,
             unclean,

@@ -65,6 +65,8 @@ pub(crate) struct Possibility {
     pub(crate) unclean_shutdown: bool,
     /// A hidden ELR lists the new replicas, because they were replicas before.
     pub(crate) stale_elr: bool,
+    /// The only member of an ISR that the input does not show. Without it, every replica that is down is a member.
+    pub(crate) last_in_sync: Option<BrokerId>,
 }
 
 /// Everything that a simulation depends on.
@@ -173,6 +175,11 @@ impl Layout {
         if known.is_empty() { original } else { known }
     }
 
+    /// Whether the partition is offline, and the input names no replica that has every record.
+    pub(crate) fn hides_isr(&self) -> bool {
+        self.leader.is_none() && self.isr.union(self.elr).is_empty() && self.last_leader().is_none()
+    }
+
     /// Whether a stopped broker other than the last leader is in the ELR, or can be.
     pub(crate) fn has_stopped_elr_member(&self) -> bool {
         let is_hidden = self.is_elr_hidden && self.leader.is_none() && self.isr.is_empty();
@@ -220,7 +227,8 @@ impl Shape {
         let has_elr = rules.kafka.has_elr();
         // Up to 2.3, brokers report an empty ISR for every offline partition (`MetadataCache`, KAFKA-8442).
         if layout.leader.is_none() && layout.isr.is_empty() && (layout.is_elr_hidden || !has_elr) {
-            let down = intersection(layout.complete(), layout.down);
+            let all = || intersection(layout.complete(), layout.down);
+            let down = rules.last_in_sync.map_or_else(all, BrokerSet::of);
             if has_elr { layout.elr = down } else { layout.isr = down }
         }
         if rules.stale_elr && layout.isr.len() < rules.min_isr.into() {
@@ -234,6 +242,7 @@ impl Shape {
         layout.first = layout.first.filter(|_| has_elr);
         layout.is_elr_hidden = false;
         let unclean_shutdown = rules.unclean_shutdown && has_elr;
-        Shape { layout, rules: Possibility { stale_elr: false, unclean_shutdown, ..rules } }
+        let rules = Possibility { stale_elr: false, last_in_sync: None, unclean_shutdown, ..rules };
+        Shape { layout, rules }
     }
 }

@@ -59,8 +59,13 @@ fn reduced(generation: &str) -> String {
     format!("{header}\n{}\n{}\n", first[0], second[1])
 }
 
+/// The answer, whether it is yes or no.
 fn text(output: &Output) -> String {
-    assert_eq!(code(output), 0, "{}", String::from_utf8_lossy(&output.stderr));
+    assert!(
+        code(output) <= 1 && output.stderr.is_empty(),
+        "{}",
+        String::from_utf8_lossy(&output.stderr)
+    );
     String::from_utf8(output.stdout.clone()).expect("it prints UTF-8")
 }
 
@@ -219,7 +224,7 @@ fn bad_input_is_told_with_file_and_line() {
         String::from_utf8_lossy(&output.stderr).into_owned()
     };
     let wrong = file("wrong.txt", &reduced("elr").replace("Leader: 0", "Leader: zero"));
-    let reason = "line 3: expected a broker id or `none` after `Leader:`, found \"zero\"";
+    let reason = "line 3: expected a broker id or `none` after `Leader:`";
     assert_eq!(refused(&wrong, &plan), format!("{wrong}: {reason}\n"));
     let wrong = file("wrong.json", "{\"partitions\":\n[{]}");
     assert_eq!(
@@ -253,17 +258,18 @@ const CASES: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../before/tests/cases"
 #[test]
 fn the_exit_code_says_whether_a_broker_can_be_restarted() {
     for (case, arguments, expected) in [
-        ("any-broker.txt", "--restart 7", 0),
+        ("any-broker.txt", "--restart 7", 1),
+        ("any-broker.txt", "--restart 7 --separate-controllers", 0),
         ("any-broker.txt", "--restart 1", 1),
         ("any-broker.txt", "--restart 8", 2),
         ("any-broker.txt", "--restart 1 --restart 7", 2),
         ("any-broker.txt", "--restart 7 --down 3", 1),
         ("any-broker.txt", "--restart 7 --controllers 1,7,9", 1),
         ("cut-short.txt", "--restart 1", 1),
-        ("utf16.txt", "--restart 1 --kafka 3.6", 0),
+        ("utf16.txt", "--restart 1 --kafka 3.6 --metadata zookeeper", 0),
         ("utf16.txt", "--restart 1 --kafka 3.6 --elr on", 2),
         ("kcat.txt", "--restart 1", 1),
-        ("kcat.txt", "--restart 1 --min-isr 1", 0),
+        ("kcat.txt", "--restart 1 --min-isr 1 --separate-controllers", 0),
         ("quorum.txt", "--restart 2", 1),
         ("quorum.txt", "--restart 2 --separate-controllers", 0),
     ] {

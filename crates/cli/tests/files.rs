@@ -78,7 +78,7 @@ fn standard_input_is_named_beside_a_file() {
         .unwrap();
     let report = String::from_utf8_lossy(&output.stdout);
     assert_eq!(code(&output), 1, "{report}");
-    assert!(report.contains("stdin: Line 2 (\"ERROR the disk is full\")"), "{report}");
+    assert!(report.contains("stdin: Line 2 (\"ERROR …\")"), "{report}");
 }
 
 #[test]
@@ -95,7 +95,7 @@ fn a_large_log_is_read_from_a_file_or_stdin_also_without_a_temporary_folder() {
                 .output()
                 .unwrap();
         let report = String::from_utf8_lossy(&output.stdout);
-        assert!(report.contains("Line 601 (\"ERROR the disk is full\")"), "{name}: {output:?}");
+        assert!(report.contains("Line 601 (\"ERROR …\")"), "{name}: {output:?}");
     }
 }
 

@@ -46,8 +46,13 @@ fn folder(case: &str) -> PathBuf {
     [env!("CARGO_MANIFEST_DIR"), "../before/tests/transcripts", case].iter().collect()
 }
 
+/// Asks at the time of the folder's snapshot, if it has one.
 fn before(case: &str, arguments: &str) -> Output {
-    let words = Vec::from_iter(["before"].into_iter().chain(arguments.split_whitespace()));
+    let snapshot = fs::read_to_string(folder(case).join("in0.json")).unwrap_or_default();
+    let snapshot: serde_json::Value = serde_json::from_str(&snapshot).unwrap_or_default();
+    let now = snapshot["takenAt"].as_str().into_iter().flat_map(|time| ["--now", time]);
+    let words =
+        Vec::from_iter(["before"].into_iter().chain(arguments.split_whitespace()).chain(now));
     command(&words).env_remove("NO_COLOR").current_dir(folder(case)).output().unwrap()
 }
 
@@ -103,32 +108,36 @@ fn the_flags_give_the_same_answer_and_it_fits_one_screen() {
 }
 
 #[test]
-fn a_released_flag_keeps_its_exit_code_and_warns() {
-    for (arguments, advice) in [
-        ("--describe in0.json --replace 1", "highwater before replace 1 FILE"),
-        (
-            "in0.json --set min.insync.replicas=3 --quiet",
-            "highwater before set min.insync.replicas=3 FILE",
-        ),
-        ("in0.json --replace 1 --json", "highwater before replace 1 FILE"),
+fn a_no_exits_with_1_in_every_form() {
+    for arguments in [
+        "--describe in0.json --replace 1",
+        "in0.json --set min.insync.replicas=3 --quiet",
+        "in0.json --replace 1 --json",
+        "in0.json --restart 1 --markdown",
+        "set min.insync.replicas=3 in0.json",
+        "in0.json",
     ] {
-        let output = before("out-of-sync", arguments);
-        let warning = unwrapped(&output.stderr);
-        assert!(
-            code(&output) == 0 && warning.starts_with("warning: ") && warning.contains(advice),
-            "{warning}"
-        );
+        assert_eq!(code(&before("out-of-sync", arguments)), 1, "{arguments}");
     }
-    assert_eq!(code(&before("out-of-sync", "set min.insync.replicas=3 in0.json")), 1);
-    assert!(before("out-of-sync", "in0.json --replace 3").stderr.is_empty());
+    assert_eq!(code(&before("out-of-sync", "in0.json --replace 3")), 0);
 }
 
 #[test]
-fn quiet_leaves_only_the_exit_code() {
-    for (broker, exit) in [(1, 1), (3, 0)] {
+fn quiet_prints_only_failed_checks_and_warnings() {
+    for (broker, exit, expected) in [(1, 1, "[failed] Replicas: "), (3, 0, "[warning] Replicas: ")]
+    {
         let output = before("out-of-sync", &format!("restart {broker} in0.json -q"));
-        assert_eq!((code(&output), output.stdout.len(), output.stderr.len()), (exit, 0, 0));
+        let said = unwrapped(&output.stderr);
+        assert_eq!((code(&output), output.stdout.len()), (exit, 0));
+        assert!(said.starts_with(expected) && !said.contains("passed"), "{said}");
     }
+}
+
+#[test]
+fn a_snapshot_is_compared_with_the_clock() {
+    let mut call = command(&["before", "restart", "3", "in0.json"]);
+    let output = call.current_dir(folder("out-of-sync")).output().unwrap();
+    assert!(code(&output) == 1 && text(&output).contains("not known  Input: The snapshot"));
 }
 
 #[test]
@@ -157,7 +166,7 @@ fn the_empty_output_of_a_tool_is_never_a_yes() {
     for (name, question, expected) in [
         ("quorum.txt", "restart 1", 2),
         ("errors.log", "restart 1", 0),
-        ("quorum.txt", "--restart 1", 0),
+        ("quorum.txt", "--restart 1", 2),
     ] {
         let path = directory.path().join(name);
         fs::write(&path, "").unwrap();

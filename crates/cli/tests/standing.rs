@@ -21,9 +21,14 @@ const WHOLE: &str = "Leader: 0\tReplicas: 0,1,2\tIsr: 0,1,2\tElr: \tLastKnownElr
 /// One replica, and two that were replicas once: docs/hazards.md.
 const REDUCED: &str = "Leader: 0\tReplicas: 0\tIsr: 0\tElr: 1,2\tLastKnownElr: ";
 
+/// The answer, whether it is yes or no.
 fn text(arguments: &[&str]) -> String {
-    let output = highwater(arguments);
-    assert_eq!(code(&output), 0, "{}", String::from_utf8_lossy(&output.stderr));
+    let output = highwater(&[arguments, &["--separate-controllers"]].concat());
+    assert!(
+        code(&output) <= 1 && output.stderr.is_empty(),
+        "{}",
+        String::from_utf8_lossy(&output.stderr)
+    );
     String::from_utf8(output.stdout).expect("it prints UTF-8")
 }
 

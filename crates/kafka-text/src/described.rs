@@ -99,6 +99,9 @@ pub enum Wanted {
     /// Any of the formats that are read.
     #[doc(hidden)]
     KnownFormat,
+    /// A topic or a known log message, in an input without any other line.
+    #[doc(hidden)]
+    KnownContent,
     /// A version of the snapshot format that this release reads.
     #[doc(hidden)]
     SnapshotVersion,
@@ -162,7 +165,7 @@ impl fmt::Display for Wanted {
             Wanted::SameState { earlier_line, .. } => {
                 return write!(f, "each partition once, or in the same state as on line {earlier_line}");
             }
-            Wanted::KnownFormat => "a format that Highwater reads",
+            Wanted::KnownFormat | Wanted::KnownContent => "a format that Highwater reads",
             Wanted::SnapshotVersion => return write!(f, "snapshot version {}", crate::snapshot::VERSION),
             Wanted::OneSnapshot => "one snapshot",
             Wanted::VisibleTopics => "a snapshot with at least one topic",
@@ -173,7 +176,8 @@ impl fmt::Display for Wanted {
 impl fmt::Display for DescriptionError {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let DescriptionError { line, found, wanted } = self;
-        write!(f, "line {line}: expected {wanted}, found \"{found}\"")
+        write!(f, "line {line}: expected {wanted}")?;
+        if found.is_empty() { Ok(()) } else { write!(f, ", found \"{found}\"") }
     }
 }
 

@@ -127,16 +127,15 @@ fn a_mistake_is_told_with_its_line() {
         |rest: &str| said(&format!("Topic: t\tConfigs: \n\tTopic: t\tPartition: 0\t{rest}\n"));
     assert_eq!(
         said("\nError while executing topic command\n"),
-        "line 2: expected a line of `kafka-topics.sh --describe`, which begins with `Topic:`, found \
-         \"Error while executing topic command\""
+        "line 2: expected a line of `kafka-topics.sh --describe`, which begins with `Topic:`"
     );
     assert_eq!(
         line("Leader: x\tReplicas: 1"),
-        "line 2: expected a broker or `none` behind `Leader:`, found \"x\""
+        "line 2: expected a broker or `none` behind `Leader:`"
     );
     assert_eq!(
         line("Leader: 1\tReplicas: 1;2"),
-        "line 2: expected brokers such as 0,1,2 behind `Replicas:`, found \"1;2\""
+        "line 2: expected brokers such as 0,1,2 behind `Replicas:`"
     );
     assert_eq!(
         line("Leader: 1\tReplicas: 1,1"),
@@ -188,7 +187,7 @@ fn a_line_that_is_no_setting_is_told() {
     let head = "Dynamic configs for topic orders are:\n  min.insync.replicas=2 sensitive=false\n";
     assert_eq!(
         said(&format!("{head}unclean.leader.election.enable tru\n")),
-        "line 3: expected a setting such as `min.insync.replicas=2`, found \"unclean.leader.election.enable tru\""
+        "line 3: expected a setting such as `min.insync.replicas=2`"
     );
     let broker = said("Dynamic configs for broker 1 are:\n");
     assert!(broker.starts_with("line 1: expected what `kafka-topics.sh"), "{broker}");

@@ -8,7 +8,7 @@ messages! {
     read(topics, partitions, brokers, sources) = BeforeRead;
     skipped(lines) = BeforeSkipped;
     skipped_noise(lines) = BeforeSkippedNoise;
-    skipped_line(line, text) = BeforeSkippedLine;
+    skipped_line(line, quote) = BeforeSkippedLine;
     missing(items) = BeforeMissing;
     missing_partitions(missing, count, topic) = BeforeMissingPartitions;
     missing_header(topic) = BeforeMissingHeader;
@@ -17,8 +17,8 @@ messages! {
     missing_output() = BeforeMissingOutput;
 
     // Headlines
-    incomplete() = BeforeIncomplete;
-    #[doc(hidden)] gap(line, text) = BeforeGap;
+    #[doc(hidden)] gap(line, quote) = BeforeGap;
+    selection(line, quote) = BeforeSelection;
     #[doc(hidden)] quorum_failed(line) = BeforeQuorumFailed;
     #[doc(hidden)] unreachable(ids) = BeforeUnreachable;
     #[doc(hidden)] only_voter(id) = BeforeOnlyVoter;
@@ -28,6 +28,9 @@ messages! {
     undescribed(topics) = BeforeUndescribed;
     missing_description(topic) = BeforeMissingDescription;
     state_safe() = BeforeStateSafe;
+    state_unknown() = BeforeStateUnknown;
+    shutdown_survived(ids) = BeforeShutdownSurvived;
+    for_acks_all() = BeforeForAcksAll;
     has_advice() = BeforeHasAdvice;
     can_restart(id) = BeforeCanRestart;
     can_start(id) = BeforeCanStart;
@@ -36,7 +39,6 @@ messages! {
     not_restartable_count(count) = BeforeNotRestartableCount;
     change_adds_nothing() = BeforeChangeAddsNothing;
     already(finding) = BeforeAlready;
-    quorum_assumed() = BeforeQuorumAssumed;
     unknown_and_relevant(names) = BeforeUnknownAndRelevant;
 
     // Unknowns
@@ -46,6 +48,7 @@ messages! {
     unknown_elr_members() = BeforeUnknownElrMembers;
     unknown_shutdown() = BeforeUnknownShutdown;
     unknown_quorum() = BeforeUnknownQuorum;
+    unknown_isr() = BeforeUnknownIsr;
     unknown_partitions() = BeforeUnknownPartitions;
     conditional(sentence, condition) = BeforeConditional;
     if_elr() = BeforeIfElr;
@@ -55,7 +58,7 @@ messages! {
     #[doc(hidden)] if_unclean_shutdown() = BeforeIfUncleanShutdown;
     #[doc(hidden)] if_clean_shutdown() = BeforeIfCleanShutdown;
     if_stale_elr() = BeforeIfStaleElr;
-    if_combined() = BeforeIfCombined;
+    if_last_in_sync() = BeforeIfLastInSync;
     #[doc(hidden)] if_voters_lag() = BeforeIfVotersLag;
     if_worst() = BeforeIfWorst;
 
@@ -78,6 +81,8 @@ messages! {
     on_disk_loss(who) = BeforeOnDiskLoss;
     on_first_return(who) = BeforeOnFirstReturn;
     on_rack_loss(rack) = BeforeOnRackLoss;
+    on_controller_loss(ids) = BeforeOnControllerLoss;
+    on_next_controller_loss(ids) = BeforeOnNextControllerLoss;
     kind_shutdown() = BeforeKindShutdown;
     kind_crash() = BeforeKindCrash;
     kind_power_loss() = BeforeKindPowerLoss;
@@ -216,6 +221,7 @@ messages! {
     invalid_racks(found) = BeforeInvalidRacks;
     unknown_broker(id) = BeforeUnknownBroker;
     invalid_option(found) = BeforeInvalidOption;
+    invalid_time(found) = BeforeInvalidTime;
     #[deprecated(note = "an error names the one limit that was exceeded")]
     too_large(megabytes, partitions, count) = BeforeTooLarge;
     expect_field(field) = BeforeExpectField;
@@ -229,8 +235,7 @@ messages! {
 
     // Errors in a description
     too_many_brokers(partition, count) = BeforeTooManyBrokers;
-    invalid_min_isr(topic, value) = BeforeInvalidMinIsr;
-    description_error(line, expected, found) = BeforeDescriptionError;
+    invalid_min_isr(topic, quote) = BeforeInvalidMinIsr;
     expect_line() = BeforeExpectLine;
     expect_topics() = BeforeExpectTopics;
     expect_setting() = BeforeExpectSetting;
@@ -264,6 +269,8 @@ messages! {
     // Snapshots
     #[doc(hidden)]
     taken_at(time) = BeforeTakenAt;
+    old_snapshot(age) = BeforeOldSnapshot;
+    snapshot_from_future() = BeforeSnapshotFromFuture;
     #[doc(hidden)]
     missing_hidden() = BeforeMissingHidden;
     #[doc(hidden)]
@@ -307,7 +314,7 @@ messages! {
     #[doc(hidden)]
     too_many_skipped(max) = BeforeTooManySkipped;
     #[doc(hidden)]
-    unknown_format(line, found) = BeforeUnknownFormat;
+    unknown_format(line, quote) = BeforeUnknownFormat;
     #[doc(hidden)]
     nothing_known() = BeforeNothingKnown;
     #[doc(hidden)]
@@ -349,25 +356,23 @@ messages! {
 
     // Other reasons against an all-clear
     #[doc(hidden)]
-    unknown_voters() = BeforeUnknownVoters;
     #[doc(hidden)]
-    logged_fault(line, text) = BeforeLoggedFault;
+    logged_fault(line, quote) = BeforeLoggedFault;
     logged_start(line) = BeforeLoggedStart;
     logged_leader_change(line) = BeforeLoggedLeaderChange;
     zone_of_start(zone) = BeforeZoneOfStart;
     empty_input(name) = BeforeEmptyInput;
     #[doc(hidden)]
-    logged_isr(line, text) = BeforeLoggedIsr;
+    logged_isr(line) = BeforeLoggedIsr;
+    unknown_command(line, quote) = BeforeUnknownCommand;
     #[doc(hidden)]
-    stop_command(line, text) = BeforeStopCommand;
-    unknown_program(line, text) = BeforeUnknownProgram;
-    stop_not_shown(line, text) = BeforeStopNotShown;
+    stop_not_shown(line, quote) = BeforeStopNotShown;
     misplaced_plan(line) = BeforeMisplacedPlan;
     only_sizes() = BeforeOnlySizes;
     #[doc(hidden)]
-    not_understood(line, text) = BeforeNotUnderstood;
+    not_understood(line, quote) = BeforeNotUnderstood;
     #[doc(hidden)]
-    several_not_understood(line, text, more) = BeforeSeveralNotUnderstood;
+    several_not_understood(line, quote, more) = BeforeSeveralNotUnderstood;
     #[doc(hidden)]
     unreached(ids) = BeforeUnreached;
     #[doc(hidden)]
@@ -384,7 +389,7 @@ messages! {
 
     // The voters and their disks
     #[doc(hidden)]
-    quorum_conflict(line, text) = BeforeQuorumConflict;
+    quorum_conflict(line) = BeforeQuorumConflict;
     #[doc(hidden)]
     single_controller() = BeforeSingleController;
     #[doc(hidden)]

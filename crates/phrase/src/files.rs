@@ -21,6 +21,7 @@ messages! {
     needs_topics() = FilesNeedsTopics;
     at_line(line, cause) = FilesAtLine;
     expected(what, found) = FilesExpected;
+    only_expected(what) = FilesOnlyExpected;
     expect_header() = FilesExpectHeader;
     expect_entry() = FilesExpectEntry;
     expect_increasing() = FilesExpectIncreasing;
@@ -38,6 +39,7 @@ messages! {
     duplicate_id(id) = FilesDuplicateId;
     too_large(size) = FilesTooLarge;
     compressed() = FilesCompressed;
+    empty() = FilesEmpty;
     truncated() = FilesTruncated;
     too_many_checkpoints(files, epochs) = FilesTooManyCheckpoints;
     too_many_brokers(max) = FilesTooManyBrokers;
@@ -88,11 +90,16 @@ messages! {
     about_recovery_point() = FilesAboutRecoveryPoint;
     about_log_start() = FilesAboutLogStart;
     about_first_dirty() = FilesAboutFirstDirty;
+    end_offsets(count) = FilesEndOffsets;
+    hot_partitions(partitions) = FilesHotPartitions;
+    empty_partitions(partitions) = FilesEmptyPartitions;
+    about_end_offsets() = FilesAboutEndOffsets;
 
     // Consumer groups
     group(name) = FilesGroup;
     lag_total(total) = FilesLagTotal;
     lag_zero() = FilesLagZero;
+    healthy_groups(count, names) = FilesHealthyGroups;
     lag_partial(total, unknown, count) = FilesLagPartial;
     lag_unknown() = FilesLagUnknown;
     group_row(lag, committed, end) = FilesGroupRow;
@@ -102,6 +109,7 @@ messages! {
     no_commit(partitions) = FilesNoCommit;
     no_end(partitions) = FilesNoEnd;
     negative_lag(partitions) = FilesNegativeLag;
+    commit_beyond_end(partitions) = FilesCommitBeyondEnd;
     skewed(partition, lag, total) = FilesSkewed;
     idle_members(count) = FilesIdleMembers;
     one_each() = FilesOneEach;
@@ -120,6 +128,7 @@ messages! {
     controller(id) = FilesController;
     rack(name) = FilesRack;
     topic(name, rf, min, unclean) = FilesTopic;
+    new_topic(rf, min, unclean) = FilesNewTopic;
     rf_above_brokers(rf, brokers) = FilesRfAboveBrokers;
     min_above_rf() = FilesMinAboveRf;
     one_replica() = FilesOneReplica;

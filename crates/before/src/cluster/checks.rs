@@ -1,17 +1,24 @@
 //! The checks that answer the user's question. The headline, `passes` and `mustWait` follow from their results.
+//!
+//! A check is yes, no or not known, and only a yes from all of them gives a yes. Disk space, the time of a copy, throttles,
+//! racks and logs are left out while the input has nothing about them. A part of their evidence makes the rest necessary.
 
+mod findings;
+
+use std::cmp::Reverse;
 use std::collections::BTreeSet;
 
 use highwater_kafka_text::paste::Doubt;
 use highwater_protocol::catch_up::CatchUp;
-use highwater_protocol::sorting::InsertAll;
+use highwater_protocol::sorting::{InsertAll, SharedSort};
 
+use super::change::Change;
 use super::copies::{Copies, Task};
-use super::groups::Group;
 use super::model::Coverage;
 use super::space::{Fit, Space};
-use super::{Analysis, BrokerState, CheckName, CheckStatus, Effect, Question, Risk};
-use crate::event_kind::EventKind;
+use super::{Analysis, BrokerState, CheckName, CheckStatus, Risk};
+use crate::files::Alert;
+use crate::ranking::Harm;
 
 /// A copy that takes longer than 30 days fails its check.
 pub(super) const MAX_COPY_SECONDS: u128 = 30 * 86_400;
@@ -28,6 +35,7 @@ pub(super) enum Asked {
     Change,
 }
 
+/// The status of a check that is left out without input.
 fn status(fails: bool, has_input: bool) -> CheckStatus {
     match (fails, has_input) {
         (true, _) => CheckStatus::Failed,
@@ -36,21 +44,21 @@ fn status(fails: bool, has_input: bool) -> CheckStatus {
     }
 }
 
-/// The check that a finding can fail.
-fn check_of_finding(group: &Group) -> CheckName {
-    if group.claim.effect == Effect::LosesQuorum {
-        CheckName::Quorum
-    } else if group.claim.rack.is_some() {
-        CheckName::Racks
-    } else {
-        CheckName::Replicas
+impl CheckStatus {
+    /// A check whose evidence is needed can't be left out.
+    fn needed_if(self, is_needed: bool) -> CheckStatus {
+        if is_needed && self == CheckStatus::NotChecked { CheckStatus::NotKnown } else { self }
+    }
+
+    fn doubted_if(self, is_doubted: bool) -> CheckStatus {
+        if is_doubted { self.max(CheckStatus::NotKnown) } else { self }
     }
 }
 
-/// The check that a doubt fails.
+/// The check that a doubt keeps from passing.
 pub(super) fn check_of(doubt: &Doubt) -> CheckName {
     match doubt {
-        Doubt::NoQuorum(_) | Doubt::NoController | Doubt::UnknownVoters => CheckName::Quorum,
+        Doubt::NoQuorum(_) | Doubt::NoController => CheckName::Quorum,
         _ if doubt.is_logged() => CheckName::Logs,
         _ => CheckName::Input,
     }
@@ -96,6 +104,7 @@ impl Copies {
 }
 
 impl Analysis {
+    /// The checks with their results. Those that have found something come first, in the order of their harm.
     pub(super) fn checks(&self) -> Vec<(CheckName, CheckStatus)> {
         let copies = &self.copied.copies;
         let is_restart = matches!(self.asked, Asked::Restart(_));
@@ -106,9 +115,9 @@ impl Analysis {
             (CheckName::Input, self.check_input()),
             (CheckName::Replicas, self.check_replicas()),
             (CheckName::Quorum, self.check_quorum()),
-            (CheckName::DiskSpace, self.copied.disk_space()),
+            (CheckName::DiskSpace, self.check_disk_space()),
         ];
-        checks.extend(has_copy.then(|| (CheckName::CopyTime, copies.copy_time())));
+        checks.extend(has_copy.then(|| (CheckName::CopyTime, self.check_copy_time())));
         checks.extend(
             (is_restart || self.asked == Asked::State)
                 .then(|| (CheckName::Throttles, self.check_throttles())),
@@ -117,12 +126,74 @@ impl Analysis {
             || self.asked == Asked::State && !self.model.racks().is_empty();
         checks.extend(has_racks.then(|| (CheckName::Racks, self.check_racks())));
         checks.push((CheckName::Logs, self.check_logs()));
+        let is_state = self.asked == Asked::State;
+        checks
+            .extend(self.alerts.other.as_ref().map(|_| (CheckName::Files, status(is_state, true))));
         for (name, status) in &mut checks {
             if self.warns(*name, *status) {
                 *status = CheckStatus::Warning.max(*status);
             }
         }
+        checks.sort_shared_by_key(|&(name, status)| {
+            Reverse(
+                (status > CheckStatus::NotChecked).then(|| (self.harm_of(name, status), status)),
+            )
+        });
         checks
+    }
+
+    /// The harm of the first evidence of a check.
+    pub(super) fn harm_of(&self, check: CheckName, status: CheckStatus) -> Harm {
+        let found = match check {
+            _ if status <= CheckStatus::NotChecked => None,
+            CheckName::Logs | CheckName::Files => self.alert_of(check).map(|alert| alert.harm),
+            CheckName::Replicas if self.model.failed_directories().next().is_some() => {
+                Some(Harm::Outage)
+            }
+            _ => self.ranked_groups(check).first().map(|group| group.harm()),
+        };
+        let is_unclean = check == CheckName::Replicas && !self.unclean_topics().is_empty();
+        let least = if self.follows_from_other_check(check, status) {
+            Harm::Degraded
+        } else {
+            Harm::of_status(status)
+        };
+        found.max(is_unclean.then_some(Harm::LossAfterTwoFaults)).unwrap_or_default().max(least)
+    }
+
+    pub(super) fn alert_of(&self, check: CheckName) -> Option<&Alert> {
+        let logs = [&self.alerts.current, &self.alerts.earlier].into_iter().flatten();
+        match check {
+            CheckName::Files => self.alerts.other.as_ref(),
+            CheckName::Logs => logs.rev().max_by_key(|alert| alert.harm),
+            _ => None,
+        }
+    }
+
+    /// Whether a check is not known only because another check doubts the description.
+    pub(super) fn follows_from_other_check(&self, check: CheckName, status: CheckStatus) -> bool {
+        matches!(check, CheckName::Replicas | CheckName::Racks)
+            && status == CheckStatus::NotKnown
+            && self.is_description_doubted()
+            && self.failing_groups(check).next().is_none()
+    }
+
+    pub(super) fn is_description_doubted(&self) -> bool {
+        self.model.may_be_stale() || !self.check_input().passes()
+    }
+
+    /// The topics in question that are known to allow an unclean election, and have a replica that could win it.
+    pub(super) fn unclean_topics(&self) -> Vec<&String> {
+        let (stopped, is_change) = (self.stopped_broker(), self.asked == Asked::Change);
+        let topics = self.model.topics.iter().filter(|topic| {
+            let mut replicas = topic.partitions.iter().map(|partition| &partition.replicas);
+            !is_change
+                && topic.settings.unclean == [true]
+                && replicas.any(|ids| ids.len() > 1 && stopped.is_none_or(|id| ids.contains(&id)))
+        });
+        let has_setting =
+            self.simulator.versions.iter().any(|kafka| kafka.supports_unclean_setting());
+        topics.filter(|_| has_setting).map(|topic| &topic.name).collect()
     }
 
     /// Whether a check has found something that is not healthy, even if the question's answer does not depend on it.
@@ -131,6 +202,7 @@ impl Analysis {
         match check {
             CheckName::Replicas => {
                 let is_unhealthy = self.tolerated_groups(check).next().is_some()
+                    || !self.unclean_topics().is_empty()
                     || model.brokers.values().any(|node| node.state != BrokerState::Up)
                     || self.change.as_ref().is_some_and(|change| {
                         change.allows_single_copy || !change.absent.is_empty()
@@ -144,6 +216,7 @@ impl Analysis {
                     || self.tolerated_groups(check).next().is_some()
                     || model.quorum.has_unnamed_lagging_voter
                     || has_passed && self.quorum.only_voter.is_some()
+                    || self.replaced_voter().is_some()
             }
             CheckName::DiskSpace => {
                 let fills = |space: &Space| {
@@ -154,8 +227,8 @@ impl Analysis {
             }
             CheckName::Throttles => has_passed && self.throttled_restarts().next().is_some(),
             CheckName::CopyTime => has_passed && self.copied.copies.task == Task::Running,
-            CheckName::Racks => self.tolerated_groups(check).next().is_some(),
-            CheckName::Input | CheckName::Logs => false,
+            CheckName::Logs | CheckName::Files => self.alert_of(check).is_some(),
+            CheckName::Input | CheckName::Racks => false,
         }
     }
 
@@ -164,20 +237,6 @@ impl Analysis {
         let mut nodes = self.model.ephemeral_nodes();
         nodes.retain(|id| self.stopped_broker().is_none_or(|asked| asked == *id));
         nodes
-    }
-
-    /// The findings that a check warns about, unless it fails.
-    pub(super) fn tolerated_groups(&self, check: CheckName) -> impl Iterator<Item = &Group> {
-        self.groups.iter().filter(move |group| {
-            let is_broken =
-                group.claim.question == Question::Now && group.claim.effect != Effect::Reassigning;
-            let is_relevant = match self.asked {
-                Asked::State => is_broken || group.risk() > Risk::Safe,
-                Asked::Replace(_) => is_broken || self.endangers(group),
-                Asked::Restart(_) | Asked::Change => is_broken,
-            };
-            is_relevant && check_of_finding(group) == check
-        })
     }
 
     /// The brokers in question that have no known rack.
@@ -190,16 +249,39 @@ impl Analysis {
         Vec::from_iter(ids.copied().insert_all::<BTreeSet<_>>())
     }
 
-    fn check_racks(&self) -> CheckStatus {
-        let has_racks = self.without_rack().is_empty()
-            && self.model.partitions().next().is_some()
-            && !self.model.may_be_stale();
-        status(self.failing_groups(CheckName::Racks).next().is_some(), has_racks)
+    /// Whether the input shows that the controllers keep their majority without any one rack.
+    pub(super) fn quorum_survives_racks(&self) -> bool {
+        self.model.racks().keys().all(|rack| self.quorum.is_known_to_survive(&self.model, rack))
     }
 
-    /// A check without input fails nothing.
+    fn check_racks(&self) -> CheckStatus {
+        let is_known = self.without_rack().is_empty()
+            && self.model.partitions().next().is_some()
+            && !self.is_description_doubted()
+            && (self.asked == Asked::Change || self.quorum_survives_racks());
+        status(self.is_refuted(CheckName::Racks), is_known)
+            .needed_if(!self.model.racks().is_empty())
+            .doubted_if(self.failing_groups(CheckName::Racks).next().is_some())
+    }
+
+    /// A replaced broker gets disks of the same size, unless the user gives their space.
+    fn check_disk_space(&self) -> CheckStatus {
+        let copies = &self.copied.copies;
+        let has_part =
+            self.model.load.free_space.is_some() || copies.task == Task::Plan && copies.bytes() > 0;
+        let has_copy = copies.task != Task::Running && !copies.arrivals.is_empty();
+        self.copied.disk_space().needed_if(has_copy && has_part)
+    }
+
+    /// The user may not know of a throttle that is set. For a throttle that the user has chosen, the answer says at which write rate it stalls.
+    fn check_copy_time(&self) -> CheckStatus {
+        let copies = &self.copied.copies;
+        let is_set = copies.limits.lowest().is_some_and(|(_, line)| line.is_some());
+        copies.copy_time().needed_if(is_set && copies.task != Task::Running)
+    }
+
     pub(crate) fn passes(&self) -> bool {
-        self.checks().iter().all(|(_, status)| *status != CheckStatus::Failed)
+        self.checks().iter().all(|(_, status)| status.passes())
     }
 
     fn is_doubted(&self, check: CheckName) -> bool {
@@ -225,44 +307,55 @@ impl Analysis {
         let mut doubts = model.doubts.iter().filter(|doubt| check_of(doubt) == CheckName::Input);
         let is_doubted =
             doubts.any(|doubt| !self.is_beside_plan(doubt)) || !model.contradictions.is_empty();
-        status(
-            is_incomplete || model.is_cut_short() || is_unreachable || is_doubted,
-            model.is_whole(),
-        )
+        status(false, model.is_whole())
+            .doubted_if(is_incomplete || model.is_cut_short() || is_unreachable || is_doubted)
     }
 
-    /// Whether a doubt only concerns topics that the plan does not move.
+    /// Whether a doubt only concerns topics that the change leaves alone.
     fn is_beside_plan(&self, doubt: &Doubt) -> bool {
-        let (Doubt::Undescribed(names), Some(change)) = (doubt, &self.change) else { return false };
-        !change.targets.is_empty()
-            && change.targets.keys().all(|topic| !names.contains(&self.model.topics[*topic].name))
+        let Some(Change { targets, .. }) = &self.change else { return false };
+        match doubt {
+            Doubt::Selection(_) => true,
+            Doubt::Undescribed(names) => {
+                !targets.is_empty()
+                    && targets.keys().all(|topic| !names.contains(&self.model.topics[*topic].name))
+            }
+            _ => false,
+        }
     }
 
     fn check_replicas(&self) -> CheckStatus {
         let (model, copies) = (&self.model, &self.copied.copies);
-        let fails = self.failing_groups(CheckName::Replicas).next().is_some()
+        let fails = self.is_refuted(CheckName::Replicas)
             || model.failed_directories().any(|(broker, ..)| copies.replaced() != Some(broker))
             || !copies.cordoned.is_empty()
             || self.change.as_ref().is_some_and(|change| !change.down.is_empty())
             || copies.invalid_directory.is_some()
             || copies.loses_last_copy();
-        status(
-            fails,
-            !model.may_be_stale()
-                && self.check_input() != CheckStatus::Failed
-                && model.partitions().next().is_some(),
-        )
+        let is_known = !self.is_description_doubted()
+            && model.partitions().next().is_some()
+            && self.failing_groups(CheckName::Replicas).next().is_none()
+            && !self.stops_broker_in_reassignment();
+        status(fails, is_known).needed_if(true)
     }
 
+    pub(super) fn stops_broker_in_reassignment(&self) -> bool {
+        self.stopped_broker().is_some_and(|id| self.brokers_in_reassignment().contains(&id))
+    }
+
+    /// The state of ZooKeeper, and of controllers that the question does not touch, is left out unless the input shows it.
     fn check_quorum(&self) -> CheckStatus {
-        let state = &self.model.quorum;
-        let fails = self.is_doubted(CheckName::Quorum)
-            || state.error.is_some()
+        let (model, quorum) = (&self.model, &self.quorum);
+        let controller = self.restarted_controller().map(|id| quorum.restart_risk(model, id));
+        let fails = self.is_refuted(CheckName::Quorum) || controller >= Some(Risk::StopsWrites);
+        let broker = self.stopped_broker().filter(|_| controller.is_none());
+        let is_doubted = self.is_doubted(CheckName::Quorum)
+            || quorum.lacks_voters
+            || model.quorum.error.is_some()
             || self.failing_groups(CheckName::Quorum).next().is_some()
-            || self
-                .restarted_controller()
-                .is_some_and(|id| self.quorum.restart_risk(&self.model, id) != Risk::Safe);
-        status(fails, self.is_quorum_observed() && self.replaced_voter().is_none())
+            || controller == Some(Risk::Unknown)
+            || broker.is_some_and(|id| !quorum.is_known_to_spare(model, id));
+        status(fails, self.is_quorum_observed()).doubted_if(is_doubted)
     }
 
     /// Whether the input shows which voters are caught up.
@@ -276,14 +369,18 @@ impl Analysis {
     fn check_logs(&self) -> CheckStatus {
         let has_unknown_line =
             self.model.doubts.iter().any(|doubt| matches!(doubt, Doubt::NotUnderstood { .. }));
+        let has_loss = self.alerts.current.as_ref().is_some_and(|alert| alert.harm == Harm::Loss)
+            || self.model.doubts.iter().any(|doubt| matches!(doubt, Doubt::QuorumConflict(_)));
         status(
-            self.is_doubted(CheckName::Logs),
+            has_loss,
             self.model.has_server_log && !has_unknown_line && !self.model.is_cut_short(),
         )
+        .doubted_if(self.is_doubted(CheckName::Logs))
     }
 
     fn check_throttles(&self) -> CheckStatus {
-        let results = self.throttled_restarts().map(|(_, copies)| copies.copy_time());
+        let results =
+            self.throttled_restarts().map(|(_, copies)| copies.copy_time().needed_if(true));
         results.max().unwrap_or(status(false, self.model.shows_throttles()))
     }
 
@@ -311,52 +408,5 @@ impl Analysis {
             .copies
             .replaced()
             .filter(|id| self.quorum.is_known && self.quorum.voters.contains(id))
-    }
-
-    /// The findings that fail the check of the replicas, the racks or the quorum. Those about the stopped broker come first.
-    pub(super) fn failing_groups(&self, check: CheckName) -> impl Iterator<Item = &Group> {
-        let stops_broker = |group: &&Group| {
-            group.is_about_restart()
-                && group.risk() > Risk::Safe
-                && self.stopped_broker().is_some_and(|id| group.brokers.contains(&id))
-        };
-        let fails = |group: &&Group| match self.asked {
-            Asked::Restart(_) | Asked::Replace(_) => self
-                .copied
-                .copies
-                .replaced()
-                .is_some_and(|id| self.endangers(group) && self.concerns(group, id)),
-            Asked::State => self.endangers(group),
-            Asked::Change => match group.claim.question {
-                Question::Now => {
-                    group.claim.effect == Effect::LosesQuorum && group.claim.is_certain
-                }
-                question => question == Question::Change,
-            },
-        };
-        let others = self.groups.iter().filter(move |group| !stops_broker(group)).filter(fails);
-        let all = self.groups.iter().filter(stops_broker).chain(others);
-        all.filter(move |group| check_of_finding(group) == check)
-    }
-
-    /// Whether a finding is about the quorum, or about a partition that has a replica on this broker.
-    fn concerns(&self, group: &Group, broker: u32) -> bool {
-        let has_replica = |&(topic, number): &(usize, u32)| {
-            self.model.topics[topic]
-                .partition(number)
-                .is_none_or(|partition| partition.replicas.contains(&broker))
-        };
-        group.partitions.is_empty() || group.partitions.iter().any(has_replica)
-    }
-
-    /// Whether partitions are unavailable, or a single fault can do lasting harm.
-    fn endangers(&self, group: &Group) -> bool {
-        let includes_restarts = self.simulator.faults.contains(&EventKind::Restart);
-        match group.claim.question {
-            Question::Now => group.risk() > Risk::Safe,
-            Question::Restart if group.kinds == [EventKind::Restart] && !includes_restarts => false,
-            Question::Restart | Question::Faults => group.claim.effect >= Effect::Unknown,
-            Question::Racks | Question::Change | Question::Advice | Question::Copy => false,
-        }
     }
 }

@@ -36,6 +36,9 @@ pub enum Error {
     /// The broker that is to be replaced is a separate controller.
     #[doc(hidden)]
     ReplacedController(u32),
+    /// This is not a time with a zone.
+    #[doc(hidden)]
+    Time(String),
 }
 
 impl From<Objection> for Error {
@@ -66,6 +69,7 @@ impl Error {
             Error::UnknownBroker(id) => text::unknown_broker(lang, id),
             Error::UnknownNode(id) => checks::unknown_node(lang, id),
             Error::ReplacedController(id) => checks::replaced_controller(lang, id),
+            Error::Time(found) => text::invalid_time(lang, found),
             Error::Option(found) => text::invalid_option(lang, found),
             Error::Quantity { option, found, example } => {
                 copies::invalid_quantity(lang, option, example, found)
@@ -111,6 +115,7 @@ impl Error {
                 "brokers"
             }
             Error::Option(_) => "options",
+            Error::Time(_) => "now",
             Error::Quantity { option, .. } => option,
             Error::UnknownTopic(_) => "write-rate",
         }

@@ -12,6 +12,7 @@ use super::simulator::{Impact, Instance};
 use super::{Effect, Question, Risk};
 use crate::event_kind::EventKind;
 use crate::play::Event;
+use crate::ranking::Harm;
 use crate::shape::Shape;
 
 /// What the partitions of a finding have in common.
@@ -67,18 +68,19 @@ impl Group {
         if self.claim.is_certain { risk } else { risk.min(Risk::Unknown) }
     }
 
+    pub(super) fn harm(&self) -> Harm {
+        let Claim { question, effect, is_certain, .. } = self.claim;
+        Harm::of_effect(effect, question == Question::Now && is_certain)
+    }
+
     /// Lower is more urgent.
     pub(super) fn priority(&self) -> impl Ord + '_ {
-        let Claim { question, effect, is_certain, .. } = self.claim;
-        let is_guess = effect == Effect::LosesQuorum && !is_certain;
-        let is_broken = question == Question::Now && self.risk() >= Risk::StopsWrites;
+        let Claim { effect, is_certain, .. } = self.claim;
         (
             Reverse((
-                is_broken,
-                effect.risk(),
+                self.harm(),
                 is_certain,
                 self.claim.condition.unknowns.is_empty(),
-                !is_guess,
                 effect,
                 self.claim.condition.min_isr.len(),
             )),

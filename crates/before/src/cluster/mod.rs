@@ -50,6 +50,7 @@ pub use report::*;
 pub use wording::absence_text;
 
 use crate::event_kind::EventKind;
+use crate::files::Alerts;
 use crate::plan::{PlannedDirectories, read_with_directories};
 use crate::{Objection, PlannedChange};
 use advice::{Adviser, TopicAdvice};
@@ -81,6 +82,9 @@ pub struct Analysis {
     groups: Vec<Group>,
     advice: Vec<TopicAdvice>,
     proposals: Vec<Proposal>,
+    /// The file that has only the plan's JSON, if the user has such a file.
+    plan_file: Option<String>,
+    alerts: Alerts,
 }
 
 /// Reads a paste and simulates every single event on it.
@@ -96,6 +100,10 @@ pub fn analyze(
         paste::other_file(text).map_or(Objection::Description(error).into(), Error::OtherFile)
     })?;
     Analysis::of_paste(paste, options, progress)
+}
+
+fn is_json(text: &str) -> bool {
+    serde_json::from_str::<serde::de::IgnoredAny>(text).is_ok()
 }
 
 impl Analysis {
@@ -150,6 +158,10 @@ impl Analysis {
             options,
             progress,
         )?)
+    }
+
+    pub(crate) fn with_alerts(self, alerts: Alerts) -> Analysis {
+        Analysis { alerts, ..self }
     }
 
     /// The facts that the answer rests on.
@@ -273,6 +285,11 @@ impl Analysis {
             groups,
             advice: Vec::new(),
             proposals: Vec::new(),
+            plan_file: options
+                .plan_file
+                .clone()
+                .filter(|_| options.plan.as_deref().is_some_and(is_json)),
+            alerts: Alerts::default(),
         };
         if !options.is_brief || analysis.may_answer_with_advice() {
             let Analysis { model, simulator, groups, volumes, advice, .. } = &mut analysis;
@@ -286,10 +303,10 @@ impl Analysis {
         Ok(analysis)
     }
 
-    /// Whether the headline or the next action can depend on the advice. After a yes, the next action is the planned change.
-    /// After a no, an unhealthy broker comes before any advice.
+    /// Whether the headline or the next action can depend on the advice. Advice answers no question while the replicas
+    /// pass, and an unhealthy broker comes before any advice.
     fn may_answer_with_advice(&self) -> bool {
-        if self.passes() {
+        if self.failing_groups(CheckName::Replicas).next().is_none() {
             self.asked == Asked::State
         } else {
             self.model.brokers.values().all(|node| node.state == BrokerState::Up)

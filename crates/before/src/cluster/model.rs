@@ -57,7 +57,7 @@ pub(super) struct Model {
     pub(super) lists_racks: bool,
     /// The nodes that a tool could not reach.
     pub(super) unreachable: BTreeSet<u32>,
-    /// The racks of the brokers that only a definition of the cluster has.
+    /// The racks of separate controllers, and of the brokers that only a definition of the cluster has.
     configured_racks: BTreeMap<u32, Rc<str>>,
     /// What a definition of the cluster gives each broker and controller.
     volumes: BTreeMap<u32, Vec<Volume>>,

@@ -50,6 +50,12 @@ pub struct Options {
     /// That of a replaced broker, and of those for which the text has none.
     #[doc(hidden)]
     pub free_space: Option<String>,
+    /// The name of the plan's file, for the command that starts it.
+    #[doc(hidden)]
+    pub plan_file: Option<String>,
+    /// The time of the check, such as `2027-01-05T09:30:00Z`. This crate has no clock, so a caller must set it for a snapshot.
+    #[doc(hidden)]
+    pub now: Option<String>,
     /// Only the headline, the checks and the next action are needed. Recommendations take most of the time, and may be left out.
     #[doc(hidden)]
     pub is_brief: bool,
@@ -57,7 +63,8 @@ pub struct Options {
 
 impl Options {
     /// Whether the question is about a restart, a replacement, a plan or a setting.
-    pub(super) fn has_planned_change(&self) -> bool {
+    #[must_use]
+    pub fn has_planned_change(&self) -> bool {
         self.restart.or(self.replace).is_some() || self.plan.is_some() || self.set_min_isr.is_some()
     }
 }

@@ -3,6 +3,7 @@
 use std::collections::BTreeSet;
 
 use highwater_kafka_text::paste::PastedTopic;
+use highwater_kafka_text::paste::blocks::quote;
 use highwater_kafka_text::paste::inventory::BrokerSettings;
 use highwater_protocol::KafkaVersion;
 use highwater_protocol::sorting::{InsertAll, SharedSort};
@@ -10,7 +11,7 @@ use highwater_protocol::sorting::{InsertAll, SharedSort};
 use super::inherited::Inherited;
 use super::{Options, Unknown};
 use crate::Objection;
-use crate::shape::{Layout, Possibility};
+use crate::shape::{Layout, Possibility, intersection};
 
 /// The values that a topic's settings can have, ascending.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
@@ -28,9 +29,8 @@ impl Settings {
         options: &Options,
         max_min_isr: u8,
     ) -> Result<Settings, Objection> {
-        let invalid = |value: &str| {
-            Objection::BadMinimum(topic.described.name.clone(), value.chars().take(60).collect())
-        };
+        let invalid =
+            |value: &str| Objection::BadMinimum(topic.described.name.clone(), quote(value));
         let (values, is_all) = inherited_min_isr.values(topic, of_brokers);
         let parse = |value: &str| {
             value.parse::<u8>().ok().filter(|count| *count > 0).ok_or_else(|| invalid(value))
@@ -77,11 +77,19 @@ impl Settings {
                                 lost_power,
                                 unclean_shutdown,
                                 stale_elr,
+                                last_in_sync: None,
                             }));
                         }
                     }
                 }
             }
+        }
+        let down = intersection(layout.complete(), layout.down);
+        if layout.hides_isr() && layout.complete().len() > 1 {
+            let with_each = all.iter().filter(|it| layout.is_elr_hidden || !it.kafka.has_elr());
+            let with_each = with_each
+                .flat_map(|it| down.iter().map(|id| Possibility { last_in_sync: Some(id), ..*it }));
+            all.extend(Vec::from_iter(with_each));
         }
         all
     }
@@ -172,6 +180,7 @@ fn only_difference(a: Possibility, b: Possibility) -> Option<Unknown> {
         (Possibility { lost_power: b.lost_power, ..a }, Some(Unknown::Unflushed)),
         (Possibility { unclean_shutdown: b.unclean_shutdown, ..a }, Some(Unknown::Unflushed)),
         (Possibility { stale_elr: b.stale_elr, ..a }, Some(Unknown::Elr)),
+        (Possibility { last_in_sync: b.last_in_sync, ..a }, Some(Unknown::Isr)),
     ];
     neighbours.into_iter().find(|(neighbour, _)| *neighbour == b)?.1
 }

@@ -12,20 +12,17 @@ use super::effects::Stage;
 use super::groups::{Claim, Group};
 use super::model::Model;
 use super::possibilities::Condition;
-use super::{BrokerState, Effect, Question, Risk, Unknown};
+use super::{Effect, Question, Risk, Unknown};
 use crate::event_kind::EventKind;
 use crate::shape::{MAX_BROKERS, slots};
-
-/// The largest cluster in which every broker is plausibly a voter, and the largest quorum of a scenario.
-pub(super) const MAX_COMBINED: usize = 5;
 
 pub(super) struct Quorum {
     pub(super) voters: BTreeSet<u32>,
     /// The nodes that are down, and the voters that are too far behind to help commit.
     pub(super) down: BTreeSet<u32>,
     pub(super) is_known: bool,
-    /// Whether the voters are unknown although the next event could cost the majority.
-    pub(super) is_in_doubt: bool,
+    /// Whether the cluster may use KRaft, and nothing says who the voters are.
+    pub(super) lacks_voters: bool,
     /// The voter of a KRaft quorum that has no other.
     pub(super) only_voter: Option<u32>,
 }
@@ -44,19 +41,43 @@ impl Quorum {
             .insert_all();
         let has_zookeeper = model.release.hints.contains(&Hint::EarlyTool)
             || versions.iter().all(|kafka| kafka.uses_zookeeper());
-        let is_in_doubt =
-            !is_known && !has_zookeeper && (!down.is_empty() || model.racks().len() == 2);
         let may_use_kraft = versions.iter().any(|kafka| !kafka.uses_zookeeper());
         let only_voter = voters.first().copied().filter(|_| voters.len() == 1 && may_use_kraft);
-        let mut quorum = Quorum { voters, down, is_known, is_in_doubt, only_voter };
-        if is_in_doubt && (3..=MAX_COMBINED).contains(&model.brokers.len()) {
-            quorum.voters = model.brokers.keys().copied().collect();
-            // The input shows the work of a controller, so these can't be the voters if most of them are down.
-            if !quorum.survives(&model.ids(|node| node.state == BrokerState::Down)) {
-                quorum.voters.clear();
-            }
-        }
-        quorum
+        Quorum { voters, down, is_known, lacks_voters: !is_known && !has_zookeeper, only_voter }
+    }
+
+    /// Whether the quorum lacks a majority without these nodes and those that are down already.
+    fn breaks(&self, more: &[u32]) -> bool {
+        !self.survives(&Vec::from_iter(self.down.iter().chain(more).copied()))
+    }
+
+    /// The voters that are no brokers.
+    pub(super) fn separate_voters<'a>(&'a self, model: &'a Model) -> impl Iterator<Item = u32> {
+        self.voters.iter().copied().filter(|id| !model.brokers.contains_key(id))
+    }
+
+    /// Whether the input shows a majority without this broker. Only the quorum itself shows that a separate controller runs.
+    pub(super) fn is_known_to_spare(&self, model: &Model, id: u32) -> bool {
+        let is_observed = !model.quorum.voters.is_empty() && model.quorum.has_voter_lag;
+        let unseen = self.separate_voters(model).filter(|_| !is_observed);
+        !self.lacks_voters
+            && (!self.voters.contains(&id) || !self.breaks(&Vec::from_iter(unseen.chain([id]))))
+    }
+
+    /// The brokers and the separate voters of a rack.
+    fn nodes_in(&self, model: &Model, rack: &Rc<str>) -> Vec<u32> {
+        let nodes = model.brokers.keys().copied().chain(self.separate_voters(model));
+        nodes.filter(|id| model.rack(*id) == Some(rack)).collect()
+    }
+
+    pub(super) fn voters_without_rack(&self, model: &Model) -> Vec<u32> {
+        self.voters.iter().copied().filter(|id| model.rack(*id).is_none()).collect()
+    }
+
+    /// Whether the input shows a majority outside a rack. A voter whose rack is unknown may be in it.
+    pub(super) fn is_known_to_survive(&self, model: &Model, rack: &Rc<str>) -> bool {
+        !self.voters.is_empty()
+            && !self.breaks(&[self.nodes_in(model, rack), self.voters_without_rack(model)].concat())
     }
 
     /// Whether a majority is left while exactly these nodes are down.
@@ -77,9 +98,7 @@ impl Quorum {
     /// The risk of restarting a voter that is not a broker. Only the quorum itself can show that the others run.
     pub(super) fn restart_risk(&self, model: &Model, id: u32) -> Risk {
         let is_observed = !model.quorum.voters.is_empty() && model.quorum.has_voter_lag;
-        if !self.down.contains(&id)
-            && !self.survives(&Vec::from_iter(self.down.iter().copied().chain([id])))
-        {
+        if !self.down.contains(&id) && self.breaks(&[id]) {
             Risk::StopsWrites
         } else if is_observed && !self.may_need(model, id) {
             Risk::Safe
@@ -89,17 +108,14 @@ impl Quorum {
     }
 
     pub(super) fn findings(&self, model: &Model) -> Vec<Group> {
-        let breaks = |more: &[u32]| {
-            !self.survives(&self.down.iter().chain(more).copied().collect::<Vec<_>>())
-        };
-        let unknowns = (!self.is_known).then_some(Unknown::Quorum).into_iter().collect();
-        let condition = Rc::new(Condition { unknowns, ..Condition::default() });
+        let breaks = |more: &[u32]| self.breaks(more);
+        let condition = Rc::new(Condition::default());
         let group = |question, kind: Option<EventKind>, rack, brokers: Vec<u32>| Group {
             claim: Claim {
                 question,
                 stage: Stage::Current,
                 effect: Effect::LosesQuorum,
-                is_certain: self.is_known,
+                is_certain: true,
                 has_broker_ids: true,
                 rack,
                 condition: condition.clone(),
@@ -118,8 +134,20 @@ impl Quorum {
         if !needed.is_empty() {
             found.push(group(Question::Restart, Some(EventKind::Restart), None, needed));
         }
-        for (rack, brokers) in model.racks().into_iter().filter(|(_, brokers)| breaks(brokers)) {
-            found.push(group(Question::Racks, Some(EventKind::PowerFails), Some(rack), brokers));
+        let mut controllers = Vec::from_iter(self.separate_voters(model));
+        controllers.retain(|id| breaks(&[*id]) && !breaks(&[]) && self.only_voter.is_none());
+        if !controllers.is_empty() {
+            let mut group = group(Question::Restart, Some(EventKind::Restart), None, controllers);
+            group.claim.has_broker_ids = false;
+            found.push(group);
+        }
+        let of_voters = self.voters.iter().filter_map(|id| model.rack(*id).cloned());
+        let racks: BTreeSet<Rc<str>> = model.racks().into_keys().chain(of_voters).insert_all();
+        for rack in racks {
+            let nodes = self.nodes_in(model, &rack);
+            if breaks(&nodes) {
+                found.push(group(Question::Racks, Some(EventKind::PowerFails), Some(rack), nodes));
+            }
         }
         let lagging = Rc::new(Condition {
             unknowns: [Unknown::Quorum].into(),

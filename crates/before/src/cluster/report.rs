@@ -13,7 +13,7 @@ pub struct Report {
     pub headline: String,
     /// Whether the check passes in every possibility: of the restart or change if one was given, otherwise of the current state.
     pub passes: bool,
-    /// What was checked. `passes` is true unless one of these has failed.
+    /// What was checked, the worst first. `passes` is true unless one of these has failed or is not known.
     #[doc(hidden)]
     #[serde(default)]
     pub checks: Vec<Check>,
@@ -21,6 +21,10 @@ pub struct Report {
     #[doc(hidden)]
     #[serde(default)]
     pub sentences: Vec<String>,
+    /// The index in `findings` of the finding that the headline is about.
+    #[doc(hidden)]
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub main_finding: Option<usize>,
     /// What to do next.
     #[doc(hidden)]
     #[serde(default, skip_serializing_if = "Option::is_none")]
@@ -50,7 +54,7 @@ pub struct Report {
 }
 
 impl Report {
-    /// The status that colours the verdict, if a check has failed or warns.
+    /// The status that colours the verdict, unless every check has passed or was not needed.
     #[doc(hidden)]
     #[must_use]
     pub fn worst_status(&self) -> Option<CheckStatus> {
@@ -97,6 +101,8 @@ pub enum Unknown {
     Quorum,
     /// The partitions that are missing.
     Partitions,
+    /// Which replicas of an offline partition were last in sync.
+    Isr,
 }
 
 /// An unknown, and how to settle it.
@@ -176,6 +182,9 @@ pub struct Rack {
     pub name: String,
     /// Its brokers.
     pub brokers: Vec<u32>,
+    /// Its controllers that are no brokers.
+    #[serde(default)]
+    pub controllers: Vec<u32>,
     /// The risk of a power loss on all of them.
     pub loss: Risk,
 }
@@ -380,6 +389,7 @@ pub enum CheckName {
     Throttles,
     Logs,
     Racks,
+    Files,
 }
 
 /// From best to worst.
@@ -388,10 +398,21 @@ pub enum CheckName {
 #[serde(rename_all = "kebab-case")]
 pub enum CheckStatus {
     Passed,
+    /// The input has nothing about the subject, and the answer does not need it.
     NotChecked,
-    /// The check fails nothing, but has found something that is not healthy.
+    /// The check passes, but has found something that is not healthy.
     Warning,
+    /// The answer depends on something that the input does not show.
+    NotKnown,
     Failed,
+}
+
+impl CheckStatus {
+    /// Whether a check with this status allows a yes.
+    #[must_use]
+    pub fn passes(self) -> bool {
+        self < CheckStatus::NotKnown
+    }
 }
 
 #[doc(hidden)]

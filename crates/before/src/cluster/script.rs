@@ -1,5 +1,7 @@
 //! A finding as a scenario: the commands of its simulation, with the user's names.
 
+use std::collections::BTreeSet;
+
 use highwater_answers::danger::Writes;
 use highwater_engine::command::{Node, Produce};
 use highwater_engine::config::Preload;
@@ -14,8 +16,8 @@ use highwater_scenario::{Action, Generations, Text, TopicSetup};
 
 use super::effects::Stage;
 use super::groups::{Example, Group};
-use super::quorum::MAX_COMBINED;
 use super::{Analysis, Effect, Risk};
+use crate::own_cluster::MAX_VOTERS;
 use crate::play::{FLUSHED, Play, Step};
 
 /// The script of a finding. Its simulation numbers brokers in replica order, and a scenario in the order of their ids.
@@ -34,9 +36,11 @@ impl Analysis {
     #[must_use]
     pub fn scenario(&self, finding: usize, lang: Lang) -> Option<String> {
         let group = self.groups.get(finding)?;
-        let (topic, number) =
-            group.example.as_ref().map(|example| example.partition).unwrap_or_default();
-        let topic = &self.model.topics[topic].name;
+        let (index, number) = match &group.example {
+            Some(example) => example.partition,
+            None => self.partition_for(group)?,
+        };
+        let topic = &self.model.topics[index].name;
         let finding = self.finding_text(group, lang);
         let setup = TopicSetup::named(identifier(topic, 249).into());
         let (scenario, mut script, last) = match &group.example {
@@ -52,7 +56,7 @@ impl Analysis {
                 }
             }
             None => {
-                let (scenario, script) = self.quorum_script(setup, group, lang)?;
+                let (scenario, script) = self.quorum_script(setup, (index, number), group, lang)?;
                 (scenario, script, finding.clone())
             }
         };
@@ -126,43 +130,77 @@ impl Analysis {
         Some((Scenario::new("finding", cluster).with_topic(topic).with_preload(preload), script))
     }
 
-    /// The voters as combined nodes.
+    /// A partition for a finding about the quorum: if possible one of the user's own topics, whose leader the event stops.
+    fn partition_for(&self, group: &Group) -> Option<(usize, u32)> {
+        let topics = self.model.topics.iter().enumerate();
+        let all = topics
+            .flat_map(|(index, topic)| topic.partitions.iter().map(move |it| (index, topic, it)));
+        let (index, _, partition) = all.min_by_key(|(_, topic, partition)| {
+            let is_struck = partition.leader.is_some_and(|id| group.brokers.contains(&id));
+            (!topic.has_state(), topic.name.starts_with('_'), !is_struck)
+        })?;
+        Some((index, partition.number))
+    }
+
+    /// The brokers of a partition and the voters. A scenario's combined nodes have the lowest ids, so other voters run separately.
     fn quorum_script(
         &self,
-        topic: TopicSetup,
+        setup: TopicSetup,
+        (topic, number): (usize, u32),
         group: &Group,
         lang: Lang,
     ) -> Option<(Scenario, Script)> {
-        let voters = &self.quorum.voters;
-        if voters.len() > MAX_COMBINED || group.claim.condition.lagging_voters {
+        let (voters, topic) = (&self.quorum.voters, &self.model.topics[topic]);
+        if voters.len() > MAX_VOTERS || group.claim.condition.lagging_voters {
             return None;
         }
-        let mut ids: Vec<u32> = voters.iter().copied().collect();
-        // The voters of a scenario are the brokers with the lowest ids.
-        if let [only] = ids[..] {
-            ids.push(only.checked_add(1)?);
-        }
+        let replicas = &topic.partition(number)?.replicas;
+        let others = voters
+            .iter()
+            .filter(|id| self.model.brokers.contains_key(id) && !replicas.contains(id));
+        let ids = replicas.iter().chain(others).copied().collect();
         let kafka = self.simulator.versions.last().filter(|kafka| !kafka.uses_zookeeper())?;
         let (mut cluster, mut script) = self.cluster(ids, 0, (*kafka, true), lang)?;
-        (cluster.voters, cluster.deployment.is_combined) = (Some(voters.len()), true);
+        let node_ids = cluster.deployment.node_ids.clone();
+        let brokers: BTreeSet<u32> = cluster.brokers.iter().map(|id| node_ids.get(*id)).collect();
+        let is_combined = voters.iter().all(|id| self.model.brokers.contains_key(id))
+            && brokers.iter().take(voters.len()).eq(voters);
+        (cluster.voters, cluster.deployment.is_combined) = (Some(voters.len()), is_combined);
+        if !is_combined && !cluster.deployment.racks.is_empty() {
+            match voters.iter().map(|id| self.rack_name(*id).map(Into::into)).collect() {
+                Some(racks) => cluster.deployment.controller_racks.0 = racks,
+                None => cluster.deployment.racks.clear(),
+            }
+        }
+        let is_rack = group.claim.rack.is_some();
         let struck =
-            group.brokers.iter().filter(|id| voters.contains(id) && !self.quorum.down.contains(id));
-        let (how, count) = if group.claim.rack.is_some() {
-            (Stop::PowerCut, voters.len())
-        } else {
-            (Stop::Clean, 1)
-        };
-        let down = self.quorum.down.intersection(voters).map(|id| (id, Stop::Crash));
+            group.brokers.difference(&self.quorum.down).filter(|id| is_rack || voters.contains(id));
+        let (how, count) = if is_rack { (Stop::PowerCut, usize::MAX) } else { (Stop::Clean, 1) };
+        let down = self.quorum.down.iter().map(|id| (id, Stop::Crash));
         for (id, how) in down.chain(struck.take(count).map(|id| (id, how))) {
-            script
-                .push(Action::Command(Command::Stop(cluster.deployment.node_ids.find(*id)?, how)));
+            let broker = node_ids.find(*id).filter(|_| brokers.contains(id));
+            let voter = (1..).zip(voters).find(|(_, voter)| *voter == id && !is_combined);
+            let commands = broker.map(|broker| Command::Stop(broker, how)).into_iter();
+            let commands = commands
+                .chain(voter.map(|(number, _)| Command::StopController(BrokerId(number), how)));
+            commands.for_each(|command| script.push(Action::Command(command)));
+            if how != Stop::PowerCut && (broker.is_some() || voter.is_some()) {
+                script.push(Action::Wait(15_000));
+            }
+        }
+        if is_rack {
             script.push(Action::Wait(15_000));
         }
         script.expect(Claim::Controller(None));
         // Up to 3.6 a leader without a majority doesn't resign.
         script.statements.last_mut()?.generations = Generations::from(Generation::Strict);
-        let topic = TopicSetup { replication_factor: voters.len() as u8, ..topic };
-        Some((Scenario::new("finding", cluster).with_topic(topic), script))
+        let setup = TopicSetup {
+            replication_factor: replicas.len() as u8,
+            min_insync_replicas: topic.settings.min_isr[0],
+            assignments: [Some(script.brokers[..replicas.len()].to_vec())].into(),
+            ..setup
+        };
+        Some((Scenario::new("finding", cluster).with_topic(setup), script))
     }
 }
 

@@ -15,7 +15,7 @@ use super::{Effect, Risk, versions};
 use crate::Objection;
 use crate::event_kind::EventKind;
 use crate::play::{Event, Outcomes};
-use crate::shape::{Layout, Possibility, Setting, Shape};
+use crate::shape::{Layout, Possibility, Setting, Shape, intersection};
 
 /// The most work of an analysis. A possibility of a case costs the square of its number of brokers.
 /// The releases of a generation count as one, so that a new rule does not lower the limit.
@@ -193,6 +193,15 @@ impl Simulator {
         // Rules under which an offline partition would have elected a leader are ruled out by the input.
         if layout.leader.is_none() && results.iter().any(|(_, effects)| effects.is_some()) {
             results.retain(|(_, effects)| effects.is_some());
+        }
+        // Whichever replica was last in sync, the partition is offline.
+        if layout.hides_isr() {
+            let effects = results.iter_mut().flat_map(|(_, effects)| effects.iter_mut().flatten());
+            for (_, event, _) in
+                effects.filter(|(_, it, effect)| it.kind.is_none() && *effect == Effect::Offline)
+            {
+                event.brokers = intersection(layout.complete(), layout.down);
+            }
         }
         let stage = if query == Query::Change { Stage::Changing } else { Stage::Current };
         let unknown =

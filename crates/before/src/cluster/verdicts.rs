@@ -3,7 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use highwater_explorer::map::Fewest;
-use highwater_kafka_text::paste::{Doubt, Hint};
+use highwater_kafka_text::paste::Hint;
 use highwater_protocol::BrokerSet;
 use highwater_protocol::sorting::{InsertAll, SharedSort};
 
@@ -12,8 +12,8 @@ use super::copies::{Task, reported};
 use super::groups::Group;
 use super::space::{Space, Volume};
 use super::{
-    Analysis, Broker, BrokerState, CheckStatus, DiskUse, Question, Rack, Risk, RollingRestart,
-    Unknown,
+    Analysis, Broker, BrokerState, CheckStatus, DiskUse, Effect, Question, Rack, Risk,
+    RollingRestart, Unknown,
 };
 use crate::event_kind::EventKind;
 
@@ -30,7 +30,26 @@ impl Analysis {
 
     /// Whether a throttle can keep a broker out of the ISRs after it has been down.
     fn stays_behind(&self, id: u32) -> bool {
-        self.restarts.get(&id).is_some_and(|copies| copies.copy_time() == CheckStatus::Failed)
+        self.restarts.get(&id).is_some_and(|copies| copies.copy_time() != CheckStatus::Passed)
+    }
+
+    /// The risk of a broker's restart or loss, apart from the findings.
+    fn least_risk_of(&self, id: u32, of_any: Risk) -> Risk {
+        let is_known = !self.stays_behind(id) && self.quorum.is_known_to_spare(&self.model, id);
+        if is_known { of_any } else { Risk::Unknown }
+    }
+
+    /// The brokers with a replica of a partition that is being reassigned, if the cluster may have ELR (`docs/hazards.md`).
+    pub(super) fn brokers_in_reassignment(&self) -> BTreeSet<u32> {
+        let may_have_elr = self.simulator.versions.iter().any(|kafka| kafka.has_elr());
+        let groups = self
+            .groups(Question::Now)
+            .filter(|it| may_have_elr && it.claim.effect == Effect::Reassigning);
+        let partitions = groups.flat_map(|group| &group.partitions);
+        let partitions =
+            partitions.filter_map(|(topic, number)| self.model.topics[*topic].partition(*number));
+        let replicas = partitions.flat_map(|partition| &partition.replicas).copied();
+        replicas.filter(|id| self.model.brokers[id].is_running()).insert_all()
     }
 
     fn disk_use(&self, id: u32) -> Option<DiskUse> {
@@ -51,10 +70,14 @@ impl Analysis {
     }
 
     pub(super) fn brokers(&self) -> Vec<Broker> {
-        let least = self.least_risk();
+        let (least, reassigned) = (self.least_risk(), self.brokers_in_reassignment());
         let mut brokers = BTreeMap::new();
         for (&id, node) in &self.model.brokers {
-            let least = if self.stays_behind(id) { Risk::Unknown } else { least };
+            let least = if reassigned.contains(&id) {
+                Risk::Unknown
+            } else {
+                self.least_risk_of(id, least)
+            };
             let rack = node.rack.as_deref().map(str::to_owned);
             brokers.insert(
                 id,
@@ -111,8 +134,13 @@ impl Analysis {
             let findings = self
                 .groups(Question::Racks)
                 .filter(|group| group.claim.rack.as_ref() == Some(&name));
+            let has_majority = self.quorum.is_known_to_survive(&self.model, &name);
+            let controllers = self.quorum.separate_voters(&self.model);
             Rack {
-                loss: findings.map(Group::risk).fold(least, Risk::max),
+                loss: findings
+                    .map(Group::risk)
+                    .fold(if has_majority { least } else { Risk::Unknown }, Risk::max),
+                controllers: controllers.filter(|id| self.model.rack(*id) == Some(&name)).collect(),
                 name: name.to_string(),
                 brokers,
             }
@@ -139,6 +167,7 @@ impl Analysis {
             is_reliable
                 && !unsafe_ids.contains(id)
                 && !self.stays_behind(*id)
+                && !self.quorum.lacks_voters
                 && self.quorum.survives(&[*id])
                 && !self.quorum.may_need(&self.model, *id)
         };
@@ -191,9 +220,7 @@ impl Analysis {
     ) -> BTreeSet<Unknown> {
         let mut unknowns: BTreeSet<Unknown> =
             groups.flat_map(|group| &group.claim.condition.unknowns).copied().insert_all();
-        let is_in_doubt = self.quorum.is_in_doubt
-            || self.model.doubts.contains(&Doubt::UnknownVoters)
-            || self.model.quorum.error.is_some();
+        let is_in_doubt = self.quorum.lacks_voters || self.model.quorum.error.is_some();
         unknowns.extend(is_in_doubt.then_some(Unknown::Quorum));
         unknowns.extend((!self.model.is_whole()).then_some(Unknown::Partitions));
         unknowns

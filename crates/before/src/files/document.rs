@@ -5,8 +5,10 @@ use std::fmt::Write;
 use highwater_answers::{Answer, Block, Card, ChartRow, Item, Line, Piece, Severity, html, plain};
 use highwater_phrase::{Lang, files as text, logs};
 
+use super::view::list;
 use super::{Bar, Explanation, Fill, Kind, Link, Section, Segment};
 use crate::medium::{Button, Medium};
+use crate::ranking::Harm;
 
 /// The name of the list of sections.
 const SECTIONS: &str = "sections";
@@ -25,20 +27,42 @@ impl Explanation {
     #[doc(hidden)]
     #[must_use]
     pub fn document(&self, medium: Medium<'_>, lang: Lang) -> Answer {
-        let count = self.sections.len();
+        let is_healthy =
+            |section: &Section| section.kind == Kind::ConsumerGroup && section.harm == Harm::None;
+        let healthy = Vec::from_iter(self.sections.iter().filter(|section| is_healthy(section)));
+        let shares_line = healthy.len() > 1;
         // A broker's log can be about thousands of partitions.
-        let without_logs = self.sections.iter().filter(|section| section.kind != Kind::Log).count();
-        let first = match medium {
-            Medium::Terminal { .. } => without_logs + LOG_SECTIONS_SHOWN,
-            Medium::Page(_) => Section::BARS_SHOWN.min(without_logs + LOG_SECTIONS_SHOWN),
+        let mut logs = 0;
+        let is_first = |section: &Section| {
+            logs += usize::from(section.kind == Kind::Log);
+            (section.kind != Kind::Log || logs <= LOG_SECTIONS_SHOWN)
+                && !(shares_line && is_healthy(section))
         };
-        let shown = medium.shown(SECTIONS, count, first);
-        let sections = self.sections[..shown].iter().enumerate();
-        let mut blocks = Vec::from_iter(self.skipped.clone().map(|it| Block::Note(it.into())));
-        blocks.extend(sections.map(|(index, section)| section.article(index, medium, lang)));
+        let (count, are_first) =
+            (self.sections.len(), Vec::from_iter(self.sections.iter().map(is_first)));
+        let is_whole = medium.shown(SECTIONS, count, 0) == count;
+        let limit = if is_whole || matches!(medium, Medium::Terminal { .. }) {
+            count
+        } else {
+            Section::BARS_SHOWN
+        };
+        let sections =
+            self.sections.iter().enumerate().filter(|(index, _)| is_whole || are_first[*index]);
+        let mut blocks = Vec::from_iter(
+            sections.take(limit).map(|(index, section)| section.article(index, medium, lang)),
+        );
+        let shown = blocks.len();
+        if shares_line && !is_whole {
+            let names =
+                healthy.iter().map(|section| section.source.rsplit(' ').next().unwrap_or_default());
+            blocks.push(Block::Text(
+                text::healthy_groups(lang, healthy.len(), list(names, lang)).into(),
+            ));
+        }
         blocks.extend(
             (shown < count).then(|| Block::Text(more(SECTIONS, shown, count, medium, lang))),
         );
+        blocks.extend(self.skipped.clone().map(|it| Block::Note(it.into())));
         Answer { blocks, ..Answer::default() }
     }
 }

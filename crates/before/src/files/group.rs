@@ -8,6 +8,7 @@ use highwater_phrase::{Lang, files as text, grouped};
 use highwater_protocol::sorting::{InsertAll, SharedSort};
 
 use super::view::{Bar, Fill, Kind, Section, Segment, list, scale};
+use crate::ranking::Harm;
 
 const RELATED: [&str; 6] = [
     "lag-zero",
@@ -21,7 +22,25 @@ const RELATED: [&str; 6] = [
 /// Where every bar has its committed offset.
 const COMMITTED_X: u8 = 20;
 
-pub(crate) fn section(table: &Table, lang: Lang) -> Section {
+/// A smaller lag or offset shows no imbalance, since one poll takes up to 500 records.
+const MIN_SKEWED: u64 = 1_000;
+
+/// Whether one partition has three times as much as all others together.
+pub(super) fn is_skewed(max: u64, others: u128) -> bool {
+    max >= MIN_SKEWED && u128::from(max / 3) > others
+}
+
+/// The group with the largest lag comes first.
+pub(super) fn sections(mut tables: Vec<&Table>, lang: Lang) -> impl Iterator<Item = Section> {
+    tables.sort_shared_by_key(|table| Reverse(total_lag(table)));
+    tables.into_iter().map(move |table| section(table, lang))
+}
+
+fn total_lag(table: &Table) -> u64 {
+    table.rows.values().map(backlog).fold(0, u64::saturating_add)
+}
+
+fn section(table: &Table, lang: Lang) -> Section {
     let source = match &*table.group {
         "" => "kafka-consumer-groups.sh --describe".into(),
         group => text::group(lang, group),
@@ -32,11 +51,19 @@ pub(crate) fn section(table: &Table, lang: Lang) -> Section {
         .iter()
         .map(|((topic, number), row)| (format!("{topic}-{number}"), row))
         .collect();
-    rows.sort_shared_by_key(|(_, row)| (Reverse(backlog(row)), row.lag() == Some(0)));
-    let total = rows.iter().map(|(_, row)| backlog(row)).fold(0, u64::saturating_add);
-    let max = rows.first().map_or(0, |(_, row)| backlog(row));
+    let is_negative: fn(&Row) -> bool = |row| row.lag().is_some_and(|lag| lag < 0);
+    rows.sort_shared_by_key(|(_, row)| {
+        (!is_negative(row), Reverse(backlog(row)), row.lag() == Some(0))
+    });
+    let names = |applies: fn(&Row) -> bool| {
+        let names = list(rows.iter().filter(|(_, row)| applies(row)).map(|(name, _)| name), lang);
+        Some(names).filter(|names| !names.is_empty())
+    };
+    let (total, max) = (total_lag(table), table.rows.values().map(backlog).max().unwrap_or(0));
+    section.harm = if total > 0 { Harm::Routine } else { Harm::None };
     let unknown = rows.iter().filter(|(_, row)| row.lag().is_none_or(|lag| lag < 0)).count();
     section.headline = match total {
+        _ if let Some(names) = names(is_negative) => text::commit_beyond_end(lang, names),
         _ if unknown == rows.len() => text::lag_unknown(lang),
         _ if unknown > 0 => text::lag_partial(lang, grouped(total), unknown, rows.len()),
         0 => text::lag_zero(lang),
@@ -48,17 +75,15 @@ pub(crate) fn section(table: &Table, lang: Lang) -> Section {
     if table.is_rebalancing {
         section.warn(text::rebalancing(lang));
     }
-    let mut warn_of = |applies: fn(&Row) -> bool, sentence: fn(Lang, String) -> String| {
-        let names = list(rows.iter().filter(|(_, row)| applies(row)).map(|(name, _)| name), lang);
-        if !names.is_empty() {
-            section.warn(sentence(lang, names));
-        }
+    let mut warn_of = |harm, applies, sentence: fn(Lang, String) -> String| {
+        names(applies).into_iter().for_each(|names| section.add(harm, sentence(lang, names)));
     };
-    warn_of(|row| row.owner == Owner::Unassigned, text::unassigned);
-    warn_of(|row| row.committed.is_none(), text::no_commit);
-    warn_of(|row| row.end.is_none(), text::no_end);
-    warn_of(|row| row.lag().is_some_and(|lag| lag < 0), text::negative_lag);
-    if rows.len() - unknown > 1 && max / 3 > total - max {
+    warn_of(Harm::Degraded, |row| row.owner == Owner::Unassigned, text::unassigned);
+    warn_of(Harm::Degraded, |row| row.committed.is_none(), text::no_commit);
+    warn_of(Harm::Degraded, |row| row.end.is_none(), text::no_end);
+    warn_of(Harm::Loss, is_negative, text::negative_lag);
+    let has_several = rows.len() - unknown > 1 && !is_negative(rows[0].1);
+    if has_several && is_skewed(max, (total - max).into()) {
         section.note(text::skewed(lang, &rows[0].0, grouped(max), grouped(total)));
     }
     let members: BTreeSet<_> = rows.iter().filter_map(|(_, row)| member(row)).insert_all();

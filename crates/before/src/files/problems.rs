@@ -7,10 +7,11 @@ use highwater_kafka_text::paste::blocks::{Expected, FileError, MAX_BYTES, Proble
 use highwater_phrase::{Lang, before, files as text, grouped};
 
 use super::view::Error;
+use crate::objection::expectation;
 
 pub(crate) fn describe(error: &FileError, lang: Lang) -> Error {
     let message = match &error.problem {
-        Problem::Expected(what, found) => text::expected(lang, expected(*what, lang), found),
+        Problem::Expected(what, found) => expectation(expected(*what, lang), found, lang),
         Problem::WrongCount { announced, found } => text::wrong_count(lang, announced, found),
         Problem::TooManyCheckpoints => {
             let [files, epochs] = [MAX_FILES, MAX_EPOCHS].map(|limit| grouped(limit as u64));
@@ -24,6 +25,7 @@ pub(crate) fn describe(error: &FileError, lang: Lang) -> Error {
         Problem::TooLarge => text::too_large(lang, MAX_BYTES >> 20),
         Problem::TooManySkipped => before::too_many_skipped(lang, grouped(MAX_SKIPPED as u64)),
         Problem::Compressed => text::compressed(lang),
+        Problem::Empty => text::empty(lang),
         Problem::Truncated => text::truncated(lang),
         Problem::Unreadable(cause) => cause.clone(),
     };

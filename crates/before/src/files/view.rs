@@ -6,11 +6,13 @@ use highwater_phrase::{Label, Lang, files as text};
 use highwater_scenario::library;
 use serde::{Deserialize, Serialize};
 
+use crate::ranking::Harm;
+
 /// What the inputs say.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
 #[non_exhaustive]
 pub struct Explanation {
-    /// Clusters, then checkpoints, then consumer groups, then logs.
+    /// The worst comes first.
     pub sections: Vec<Section>,
     /// A sentence about the lines that were not recognized.
     pub skipped: Option<String>,
@@ -29,6 +31,9 @@ pub struct Section {
     pub source: String,
     /// The main result.
     pub headline: String,
+    /// How bad the worst finding is.
+    #[serde(default)]
+    pub harm: Harm,
     /// The logs to draw, most important first.
     pub bars: Vec<Bar>,
     /// How to read the bars.
@@ -191,6 +196,7 @@ impl Section {
             kind,
             source,
             headline: String::new(),
+            harm: Harm::None,
             bars: Vec::new(),
             legend: String::new(),
             nodes: Vec::new(),
@@ -201,6 +207,14 @@ impl Section {
             scenario: None,
             related: links(related, lang).collect(),
         }
+    }
+
+    /// The worst finding in words. The headline of a cluster only describes it, unless something can't work.
+    #[must_use]
+    pub fn worst_finding(&self) -> &str {
+        let is_headline = self.kind == Kind::Log || self.harm >= Harm::Outage;
+        let warning = self.findings.first().filter(|finding| finding.warning && !is_headline);
+        warning.map_or(&self.headline, |finding| &finding.text)
     }
 
     /// Adds a scenario after the others.
@@ -215,7 +229,15 @@ impl Section {
     }
 
     pub(crate) fn warn(&mut self, text: String) {
-        self.findings.push(Finding { text, warning: true });
+        self.add(Harm::Degraded, text);
+    }
+
+    /// Adds a warning, which comes first if it is the worst so far.
+    pub(crate) fn add(&mut self, harm: Harm, text: String) {
+        let warnings = self.findings.iter().take_while(|finding| finding.warning).count();
+        let index = if harm > self.harm { 0 } else { warnings };
+        self.findings.insert(index, Finding { text, warning: true });
+        self.harm = self.harm.max(harm);
     }
 }
 

@@ -31,37 +31,40 @@ fn noisy_pastes_get_the_clean_answer() {
     for name in names.split(' ') {
         let report = report(&case(&format!("{name}.txt")), json!({}));
         assert_eq!(
-            report.headline.split(" Not checked: ").next(),
+            report.headline.split(" This answer is for ").next(),
             Some("Restarting broker 2 or 3 stops writes to parcels-1."),
             "{name}"
         );
-        assert_eq!((report.input.partitions, report.passes), (2, true), "{name}");
+        assert_eq!((report.input.partitions, report.passes), (2, false), "{name}");
     }
 }
 
 #[test]
 fn states() {
     for (name, passes, expected) in [
-        ("healthy.txt", true, "No single event loses an acknowledged record or stops writes."),
-        ("adding.txt", true, "Wait until the new replicas|!give every partition"),
-        ("any-broker.txt", true, "one at a time: 7. Do not restart: 1, 2, 3, 4."),
+        (
+            "healthy.txt",
+            true,
+            "With acks=all, no single event loses an acknowledged record or stops writes.",
+        ),
+        ("adding.txt", false, "Wait until the new replicas|!give every partition"),
+        ("any-broker.txt", false, "one at a time: 7. Do not restart: 1, 2, 3, 4."),
         (
             "at-min-isr.txt",
             false,
             "relevant here: min.insync.replicas|if min.insync.replicas=2 or 3",
         ),
-        ("comma-blank.txt", true, "Restarting broker 1, 2 or 3 stops writes to parcels-0."),
-        ("cut-short.txt", false, "11 of 12 partitions|!Can be restarted|!No single"),
+        ("comma-blank.txt", false, "Restarting broker 1, 2 or 3 stops writes to parcels-0."),
+        ("cut-short.txt", false, "11 of 12 partitions|!Can be restarted|!no single event"),
         ("generation-39.txt", true, "relevant here: whether ELR|1 without ELR and 2 with it"),
         ("generation-old.txt", false, "already rejected by parcels-0.|Kafka 2.1 – 3.6."),
         ("header-only.txt", false, "partitions 6, replicas 1|stops writes to 6 partitions"),
-        ("kafkatopic.yaml", true, "replicas 2|stops writes to 4 partitions (parcels)."),
+        ("kafkatopic.yaml", false, "replicas 2|stops writes to 4 partitions (parcels)."),
         ("kcat.txt", false, "relevant here: min.insync.replicas|out of sync: broker 3"),
         ("kcat-json.txt", false, "min.insync.replicas=2|Do not restart: 1."),
-        ("observers.txt", true, "Observers (broker 3, 4) are not modelled|!down:|!--execute"),
+        ("observers.txt", false, "Observers (broker 3, 4) are not modelled|!down:|!--execute"),
         ("offline.txt", false, "Start broker 1 first|disk loss on broker 1 loses every"),
         ("offline-zk.txt", false, "Start broker 1 first|!even when every broker is back"),
-        ("quorum.txt", true, "if the brokers are also the controllers|!Can be restarted"),
         ("tool-named-topic.txt", false, "every acknowledged record of kafka-configs-backup-0"),
         ("topic-name.txt", false, "every acknowledged record of kafka-configs-0|--execute"),
         ("dynamic-only.txt", false, "unclean.leader.election.enable: kafka-configs.sh"),
@@ -74,6 +77,12 @@ fn states() {
     ] {
         check(name, json!({}), passes, expected);
     }
+    check(
+        "quorum.txt",
+        json!({"controllers": null}),
+        false,
+        "which nodes are controllers|!Can be restarted",
+    );
     check("rf1-min2-36.txt", json!({"kafka": "3.6.2"}), false, "rejected by orders-0.");
     check("rf1-min2-36.txt", json!({"kafka": "3.7"}), false, "!rejected");
     check("healthy.txt", json!({"down": [1, 2]}), false, "rejected by parcels-0.");
@@ -83,7 +92,7 @@ fn states() {
 fn a_stopped_elr_member_may_not_have_shut_down_cleanly() {
     let options = json!({"kafka": "4.4", "unclean": false, "controllers": []});
     let expected = "A power loss on broker 0 loses the newest acknowledged records of orders-0, \
-        if the stopped ELR members did not shut down cleanly.|.kafka_cleanshutdown|!No single";
+        if the stopped ELR members did not shut down cleanly.|.kafka_cleanshutdown|!no single event";
     check("at-risk.txt", options.clone(), false, expected);
     let text = |text: &str, options: Value| played(text, options).to_text(Lang::En, true);
     let running = |ids: &[u32]| -> String {
@@ -147,14 +156,14 @@ fn other_files_are_named() {
 
 #[test]
 fn the_entry_points_for_partitions_agree() {
+    let is_endangered =
+        |text: &str| diagnose(text, &EventKind::FAULTS, None).unwrap().is_endangered();
     for (name, expected) in
         [("healthy.txt", false), ("cut-short.txt", true), ("tool-named-topic.txt", true)]
     {
-        assert_eq!(
-            diagnose(&case(name), &EventKind::FAULTS, None).unwrap().is_endangered(),
-            expected
-        );
+        assert_eq!(is_endangered(&(case(name) + "\nCurrentVoters: [7,8,9]\n")), expected);
     }
+    assert!(is_endangered(&case("healthy.txt")), "the voters are unknown");
     assert!(
         foresee(&case("raise-minimum.txt"), PlannedChange::MinInsyncReplicas(3), None)
             .unwrap()

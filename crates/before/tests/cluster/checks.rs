@@ -40,10 +40,29 @@ fn with_status(report: &Report, status: CheckStatus) -> Vec<CheckName> {
 fn assert_checks(text: &str, options: Value, failed: &[CheckName], in_headline: &str) -> Report {
     let report = report(text, options);
     assert_eq!(with_status(&report, CheckStatus::Failed), failed, "{}", report.headline);
-    assert_eq!(report.passes, failed.is_empty());
+    assert_eq!(report.passes, failed.is_empty(), "{}", report.headline);
     assert!(report.headline.contains(in_headline), "{}", report.headline);
     assert!(report.checks.iter().all(|check| !check.evidence.is_empty()), "{:?}", report.checks);
     report
+}
+
+/// Nothing fails, but the first check lacks evidence.
+#[track_caller]
+fn assert_not_known(text: &str, options: Value, check: CheckName, in_headline: &str) {
+    let report = report(text, options);
+    let (first, said) = (&report.checks[0], &report.headline);
+    assert_eq!(
+        (first.name, first.status, report.passes),
+        (check, CheckStatus::NotKnown, false),
+        "{said}"
+    );
+    assert!(said.contains(in_headline), "{said}");
+}
+
+/// A plan whose destinations have room.
+fn with_space(mut options: Value) -> Value {
+    options["freeSpace"] = json!("500GB");
+    options
 }
 
 #[test]
@@ -52,7 +71,7 @@ fn a_check_without_input_fails_nothing_and_gives_its_command() {
         &files("topics.txt sizes.txt"),
         restart(),
         &[],
-        "Broker 1 can be restarted now. Not checked: quorum, disk space, logs.",
+        "can be restarted now. This answer is for producers with acks=all. Not checked: producers, quorum, disk space, logs.",
     );
     assert_eq!(with_status(&report, CheckStatus::NotChecked), [Quorum, DiskSpace, Logs]);
     assert!(
@@ -111,13 +130,13 @@ fn a_throttle_that_is_set_or_pasted_limits_the_copy() {
         &[],
         "takes 52 min to 79 min",
     );
-    assert_checks(
+    assert_not_known(
         &throttled.replace("rate=1000000", "rate=null"),
         replace(),
-        &[],
+        CopyTime,
         "does not show the rate",
     );
-    assert_checks(&throttled, restart(), &[], "throttle of 1 MB/s is set (line 8)");
+    assert_not_known(&throttled, restart(), Throttles, "throttle of 1 MB/s is set (line 8)");
     assert_checks(
         &throttled,
         json!({"restart": 1, "writeRates": "15MB/s"}),
@@ -140,22 +159,22 @@ fn a_throttle_that_is_set_or_pasted_limits_the_copy() {
 
 #[test]
 fn a_contradiction_names_both_places() {
-    assert_checks(
+    assert_not_known(
         &files("topics.txt sizes-empty-broker.txt"),
         restart(),
-        &[Input],
+        Input,
         "no such log (line 2; line 7)",
     );
-    assert_checks(
+    assert_not_known(
         &files("lost-dir.json"),
         restart(),
-        &[Input],
+        Input,
         "Broker 3 is in the ISR of orders-0",
     );
     let with_size =
         |size: u64| files("topics.txt sizes.txt").replacen("100000000000", &size.to_string(), 1);
-    assert_checks(&with_size(0), restart(), &[Input], "far smaller");
-    assert_checks(&with_size(40 * GB), restart(), &[Input], "far smaller");
+    assert_not_known(&with_size(0), restart(), Input, "far smaller");
+    assert_not_known(&with_size(40 * GB), restart(), Input, "far smaller");
     assert_checks(
         &with_size(40 * GB).replace("Configs: ", "Configs: cleanup.policy=compact,"),
         restart(),
@@ -168,12 +187,12 @@ fn a_contradiction_names_both_places() {
     assert_checks(
         &fenced,
         json!({"restart": 1, "controllers": []}),
-        &[Input, Replicas],
+        &[Replicas],
         "also as not running (line 2; line 9)",
     );
     let racks =
         files("topics.txt") + "a:9092 (id: 1 rack: a) -> (\n)\na:9092 (id: 1 rack: b) -> (\n)\n";
-    assert_checks(&racks, restart(), &[Input], "two different racks");
+    assert_not_known(&racks, restart(), Input, "two different racks");
 }
 
 #[test]
@@ -191,16 +210,22 @@ fn a_failed_directory_is_named_as_broken() {
 fn a_plan_is_compared_with_the_listed_brokers_and_directories() {
     let text = files("topics.txt sizes.txt");
     assert_checks(&text, plan("move-typo.json"), &[Replicas], "broker 44");
-    assert_answer(&text, plan("move.json"), Some(true), "!The plan names");
+    assert_not_known(
+        &text,
+        plan("move.json"),
+        DiskSpace,
+        "needs 100 GB, and its free space is unknown",
+    );
+    assert_answer(&text, with_space(plan("move.json")), Some(true), "!The plan names");
     let to_directory =
         |path| json!({"plan": files("move-between-disks.json").replace("/data/b", path)});
-    assert_checks(&text, to_directory("/data/b"), &[], "Copying 100 GB");
+    assert_checks(&text, with_space(to_directory("/data/b")), &[], "Copying 100 GB");
     assert_eq!(assert_checks(&text, to_directory("/data/a"), &[], "adds no risk").copy, None);
     assert_checks(&text, to_directory("/data/c"), &[Replicas], "no log directory of broker 1");
     assert_answer(
         &files("healthy.json"),
         to_directory("/data/b"),
-        Some(true),
+        Some(false),
         "log_dirs were not checked",
     );
     assert_answer(&text, plan("move-short-list.json"), None, "column 90|log_dirs");
@@ -306,7 +331,7 @@ fn logs_pass_only_if_every_line_is_understood() {
         &(files("topics.txt") + &routine.replace("INFO", "WARN")),
         restart(),
         Some(false),
-        "[not checked] Logs",
+        "[not known] Input|[not checked] Logs",
     );
 }
 
@@ -355,7 +380,7 @@ fn a_cordoned_broker_gets_no_replicas() {
     assert_checks(&cordoned, plan("move.json"), &[Replicas], "all cordoned");
     assert_checks(
         &cordoned.replace("/data/a,/data/b", "/data/a"),
-        plan("move.json"),
+        with_space(plan("move.json")),
         &[],
         "adds no risk",
     );

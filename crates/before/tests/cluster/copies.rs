@@ -108,7 +108,7 @@ fn a_plan_that_stalls_or_fills_a_disk_does_not_pass() {
     for (options, passes, expected) in [
         (
             json!({"throttle": "50MB/s"}),
-            true,
+            false,
             "500 GB|163 min to 236 min without any writes|receives 25 MB/s|free space is unknown",
         ),
         (
@@ -128,7 +128,7 @@ fn a_plan_that_stalls_or_fills_a_disk_does_not_pass() {
     ] {
         assert_eq!(
             analysis(&sized(&[1, 2]), with_plan(options.clone())).unwrap().adds_harm(),
-            !passes,
+            !passes && !expected.contains("free space is unknown"),
             "{options}"
         );
         assert_answer(&sized(&[1, 2]), with_plan(options), Some(passes), expected);

@@ -37,7 +37,7 @@ fn a_starting_nodes_warnings_take_no_broker_down() {
         &(file("healthy.txt") + &log),
         options(),
         Some(false),
-        "Line 9 reports|!Apparently down",
+        "fails (line 9)|!Apparently down",
     );
 }
 
@@ -80,7 +80,12 @@ fn a_start_or_a_truncation_outdates_an_earlier_snapshot() {
 #[test]
 fn recognized_lines_are_not_called_skipped() {
     let paste = file("healthy.txt") + &file("sarama.log").repeat(2);
-    assert_answer(&paste, json!({"restart": 1}), Some(false), "reports a fault|!Skipped");
+    assert_answer(
+        &paste,
+        json!({"restart": 1}),
+        Some(false),
+        "may not show that fault yet|!Skipped",
+    );
 }
 
 #[test]

@@ -151,7 +151,7 @@ fn a_shutdown_is_not_hidden_behind_many_partitions() {
 fn common_messages_of_servers_are_explained() {
     for (name, expected) in [
         ("too-few-brokers", "exceeds the number of available brokers"),
-        ("disk-full", "orders-0: A log directory fails"),
+        ("disk-full", "A disk is full"),
         ("fetcher-failed", "[broker 3] A follower stops replicating"),
         ("no-majority", "run quorum-majority"),
         ("strimzi-roller", "orders-0: Strimzi refuses to restart broker 1"),
@@ -277,10 +277,10 @@ fn routine_lines_pass_in_strimzis_layout_and_faults_do_not() {
 fn a_fatal_error_has_its_exception_and_the_next_start() {
     let log = read("logs/fatal.log");
     let headline = |log: &str| answer(&[log], json!({})).0.lines().nth(1).unwrap().to_owned();
-    let expected = "line 2 \"java.lang.RuntimeException: No readable meta.properties files found.\". The node starts 28 s later.";
+    let expected = "line 2 (\"java.lang.RuntimeException …\"). The node starts 28 s later.";
     assert!(headline(&log).ends_with(expected), "{}", headline(&log));
     let again = log.clone() + "[2026-12-28 10:21:00,100] ERROR Encountered fatal fault: x\n";
-    assert!(headline(&again).ends_with("line 5 \"ERROR Encountered fatal fault: x\"."));
+    assert!(headline(&again).ends_with("line 5 (\"ERROR …\")."));
     let other_node = log.replace("[2026-12-28 10:20:28", "kafka-2 | [2026-12-28 10:20:28");
     assert!(!headline(&other_node).contains("later"));
 }

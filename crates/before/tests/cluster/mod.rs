@@ -37,14 +37,14 @@ mod warnings;
 
 use std::rc::Rc;
 
-use highwater_before::cluster::{Analysis, Error, Report, analyze};
+use highwater_before::cluster::{Analysis, Error, Options, Report, analyze};
 use highwater_before::files::{Explanation, Input};
 use highwater_before::inputs::{Checked, check};
 use highwater_phrase::Lang;
 use highwater_scenario::Settings;
 use highwater_scenario::model::Scenario;
 use highwater_scenario::{Held, ScriptEnd, Timeline};
-use serde_json::Value;
+use serde_json::{Value, json};
 
 const FOLDER: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/tests");
 
@@ -57,8 +57,27 @@ fn healthy_snapshot() -> Value {
     serde_json::from_str(&read("logs/4.4/snapshot.json")).unwrap()
 }
 
+/// Most tests are not about the quorum, so an input that says nothing about one gets separate controllers.
+/// `"controllers": null` leaves the voters unknown.
+fn options_for(texts: &[&str], mut options: Value) -> Options {
+    let signs = [
+        "oters",
+        "VOTERS",
+        "Follower",
+        "process.roles",
+        "PROCESS_ROLES",
+        "kind: Kafka\n",
+        "KafkaNodePool",
+        "takenAt",
+    ];
+    if !texts.iter().any(|text| signs.iter().any(|sign| text.contains(sign))) {
+        options.as_object_mut().unwrap().entry("controllers").or_insert(json!([]));
+    }
+    serde_json::from_value(options).unwrap()
+}
+
 fn analysis(text: &str, options: Value) -> Result<Analysis, Error> {
-    analyze(text, &serde_json::from_value(options).unwrap(), &mut |_| {})
+    analyze(text, &options_for(&[text], options), &mut |_| {})
 }
 
 fn report(text: &str, options: Value) -> Report {
@@ -69,7 +88,7 @@ fn report(text: &str, options: Value) -> Report {
 fn answer(texts: &[&str], options: Value) -> (String, Option<bool>) {
     let inputs: Vec<_> = texts.iter().map(|text| Input::new("", text)).collect();
     let explained = |it: &Explanation| it.to_text(Lang::En, true);
-    match check(&inputs, &serde_json::from_value(options).unwrap(), Lang::En, &mut |_| {}) {
+    match check(&inputs, &options_for(texts, options), Lang::En, &mut |_| {}) {
         Ok(Checked::Files(explanation)) => (explained(&explanation), None),
         Ok(Checked::Topics { analysis: Ok(analysis), explanation }) => {
             let report = analysis.report(Lang::En);

@@ -100,7 +100,7 @@ fn an_unknown_minimum_is_not_overwritten_where_a_higher_one_is_right() {
     assert_answer(
         &case("five-replicas.txt"),
         json!({}),
-        Some(true),
+        Some(false),
         "check the current value first|!--alter",
     );
     assert_answer(
@@ -222,7 +222,7 @@ fn two_states_of_a_partition_name_both_lines_unless_one_is_later() {
     assert_answer(
         &text,
         json!({}),
-        Some(true),
+        Some(false),
         "Under-replicated: tickets-0|Apparently down: broker 3",
     );
     let repeated =
@@ -261,11 +261,11 @@ fn other_evidence_in_the_input_prevents_an_all_clear() {
         )
     };
     for (more, expected) in [
-        (pool("a", "controller, broker", 1) + &pool("b", "broker", 2), "doesn't list the voters|kafka-metadata-quorum.sh"),
-        ("node.id=1\nprocess.roles=broker,controller\n".into(), "doesn't list the voters"),
+        (pool("a", "controller, broker", 1) + &pool("b", "broker", 2), "which nodes are controllers|kafka-metadata-quorum.sh"),
+        ("node.id=1\nprocess.roles=broker,controller\n".into(), "which nodes are controllers"),
         ("broker.id=1\nmin.insync.replicas: 3\n".into(), "Broker 1 has min.insync.replicas=3"),
-        ("[2026-01-01 10:00:10,000] INFO [Partition orders-0 broker=1] Shrinking ISR from 1,2,3 to 1,2.".into(), "reports a fault"),
-        ("PARTITION  LEADER  REPLICAS\n0  2  [2]\n".into(), "The input is incomplete"),
+        ("[2026-01-01 10:00:10,000] INFO [Partition orders-0 broker=1] Shrinking ISR from 1,2,3 to 1,2.".into(), "may not show that fault yet"),
+        ("PARTITION  LEADER  REPLICAS\n0  2  [2]\n".into(), "topics may be missing"),
     ] {
         assert_answer(&(healthy.clone() + &more), json!({"restart": 2}), Some(false), expected);
     }

@@ -17,7 +17,7 @@ fn every_finding_plays_at_every_slider_position() {
         + &topic("b", 1, &["102/102"]);
     let plan = r#"{"partitions":[{"topic":"a","partition":1,"replicas":[106,102]}]}"#;
     let analysis =
-        analysis(&text, json!({"racks": "102,104=x 106=y", "plan": plan, "elr": true})).unwrap();
+        analysis(&text, json!({"racks": "102,104=x 106=y", "plan": plan, "elr": true, "controllers": [102, 104, 106]})).unwrap();
     let findings = analysis.report(Lang::En).findings;
     assert!(findings.len() > 8);
     for index in 0..findings.len() {

@@ -55,14 +55,11 @@ fn wrapped_json_gives_the_same_answer() {
     for (other, json) in
         [(&topics, sizes()), (&topics, manifest.to_string()), (&log, snapshot), (&log, compact)]
     {
-        let expected = answer(&[other, &json], json!({"replace": 1}));
+        let options = || json!({"replace": 1, "controllers": null});
+        let expected = answer(&[other, &json], options());
         assert!(expected.1.is_some(), "{}", expected.0);
         for width in [24, 41, 47, 60, 80, 132] {
-            assert_eq!(
-                answer(&[other, &wrap(&json, width)], json!({"replace": 1})),
-                expected,
-                "{width}"
-            );
+            assert_eq!(answer(&[other, &wrap(&json, width)], options()), expected, "{width}");
         }
     }
 }

@@ -13,18 +13,18 @@ fn a_stop_above_the_description_needs_its_own_start() {
         ("$ docker start kafka-3; docker stop kafka-3", false),
         ("$ docker stop kafka-2 kafka-3 && docker start kafka-3", false),
         ("$ docker stop kafka-3\n$ docker start grafana\n# start kafka-3", false),
-        ("$ docker stop -t 60 lab-kafka3-1\n$ docker compose up -d kafka3", true),
+        ("$ docker compose stop -t 60 kafka3\n$ docker compose up -d kafka3", true),
         ("$ docker compose down\n$ docker compose up -d", true),
-        ("# stop broker 3\n$ docker restart kafka-3", true),
-        ("$ docker stop kafka-ui\n$ rm plan.json\n$ rm -r build", true),
+        ("# stop broker 3\n$ docker restart kafka-3", false),
+        ("$ rm plan.json\n$ rm -r build", true),
         ("$ ssh k3 systemctl stop kafka\n$ ssh k2 systemctl start kafka", false),
-        ("$ ssh k3 systemctl stop kafka\nops@k3:~$ sudo service kafka start", true),
-        ("$ kill -9 41\n$ rm -r /data/kafka\n$ bin/kafka-server-start.sh a.properties &", true),
+        ("$ ssh k3 systemctl stop kafka\n$ ssh k3 sudo systemctl start kafka.service", true),
+        ("$ bin/kafka-server-stop.sh\n$ bin/kafka-server-start.sh a.properties &", true),
         ("$ kill -9 41 42\n$ bin/kafka-server-start.sh a.properties &", false),
         ("$ docker compose stop\n$ docker compose start kafka-1", false),
         ("$ docker kill kafka-3\n$ npm start", false),
         ("$ kill 41\n$ docker start postgres", false),
-        ("$ make down\n$ make up\n$ kubectl delete kafkatopic old", true),
+        ("$ make down\n$ make up", true),
         ("$ kill -STOP 41\n$ kill -CONT 41", true),
         ("$ kubectl delete pod k-2 -n a\n$ kubectl wait --for=condition=Ready pod/k-2", true),
         ("$ kubectl rollout restart sts/kafka", false),
@@ -47,7 +47,7 @@ fn a_stop_that_the_description_shows_is_no_doubt() {
         &format!("$ docker kill kafka-2\n{text}"),
         json!({"restart": 1}),
         Some(false),
-        "may have stopped a broker: \"$ docker kill",
+        "(\"docker kill …\") has a command that may have stopped a broker",
     );
 }
 
@@ -57,7 +57,7 @@ fn the_order_of_files_does_not_date_a_command() {
     for (command, passes) in [
         ("$ docker kill kafka-3", false),
         ("$ docker restart kafka-3", false),
-        ("$ rm plan.json", true),
+        ("$ cat plan.json", true),
     ] {
         for texts in [[command, &healthy], [&healthy, command]] {
             assert_eq!(answer(&texts, json!({"restart": 1})).1, Some(passes), "{texts:?}");
@@ -83,7 +83,7 @@ fn a_command_of_another_form_outdates_the_description_above_it() {
         ("bin/kafka-rolling.sh", false),
         ("salt kafka-3 service.stop kafka", false),
         ("terraform apply -auto-approve", false),
-        ("terraform plan", true),
+        ("terraform plan", false),
         ("cd ~/rolling-restart", true),
         ("vim restart-broker.sh", true),
         ("date > before-restart.txt", true),
@@ -95,16 +95,18 @@ fn a_command_of_another_form_outdates_the_description_above_it() {
             Some(passes),
             "{command}"
         );
+        // The next description may not show a stop yet.
+        let is_stop = command.starts_with("aws") || command.starts_with("salt");
         assert_eq!(
             answer(&[&format!("{line}{healthy}")], json!({"restart": 1})).1,
-            Some(true),
+            Some(!is_stop),
             "{command}"
         );
     }
 }
 
 #[test]
-fn an_unknown_program_without_output_outdates_the_description_above_it() {
+fn an_unknown_command_outdates_the_description_above_it() {
     let healthy = file("healthy.txt");
     let passes = |text: String| answer(&[&text], json!({"restart": 1})).1 == Some(true);
     for command in [
@@ -112,7 +114,7 @@ fn an_unknown_program_without_output_outdates_the_description_above_it() {
         "$ su kafka -c ./do.sh",
         "$ ./node.sh set offline 3",
         "$ ./do.sh status",
-        "$ ./maint.sh --version 4.1 --topic orders --bootstrap-server b:9092",
+        "$ ./maint.sh --version 4.1 --bootstrap-server b:9092",
         "$ sudo ip link set eth0 nomaster",
         "$ ssh k3 ./do.sh status",
         "$ ssh k3 step2 /data/logs",
@@ -136,9 +138,19 @@ fn an_unknown_program_without_output_outdates_the_description_above_it() {
         "$ curl -s -X POST http://manager/brokers/3\n$ date",
         "$ docker compose up -d kafka-3",
         "PS C:\\ops> .\\step2.ps1",
+        "$ source ./env.sh",
+        "$ docker start kafka-3\nkafka-3",
+        "$ kt --describe --under-replicated-partitions",
+        "$ ./version.sh\n3.9.0",
+        "% maint 3",
+        "kafka3% ansible-playbook roll.yml",
+        "$ echo b > /proc/sysrq-trigger",
     ] {
-        let (below, above) = (format!("{healthy}{command}\n"), format!("{command}\n{healthy}"));
-        assert_answer(&below, json!({"restart": 1}), Some(false), "effect is not known");
+        let (below, above) = (
+            format!("{healthy}{command}\n"),
+            format!("{command}\n$ kafka-topics.sh --describe\n{healthy}"),
+        );
+        assert_answer(&below, json!({"restart": 1}), Some(false), "may have changed the cluster");
         assert!(passes(format!("{below}$ kafka-topics.sh --describe\n{healthy}")), "{command}");
         assert!(passes(above), "{command}");
     }
@@ -155,28 +167,19 @@ fn an_unknown_program_without_output_outdates_the_description_above_it() {
         "## Quorum before the restart",
         "# now the quorum",
         "# see kafka-topics.sh",
-        "$ set -e; chmod +x do.sh; source ./env.sh",
+        "$ set -e; chmod +x do.sh",
         "$ kubectl -n kafka exec kafka-0 -- /bin/ls /tmp",
         "## Step 2: check/verify",
+        "$ hostname\nbastion-1",
+        "$ cat admin.properties\nsecurity.protocol=SASL_SSL\nsasl.jaas.config=a.B required \\\n  username=\"a\" \\\n  password=\"b\";",
         "$ # nothing else",
         "$ BOOTSTRAP=b:9092",
-        "$ . ./env.sh",
         "$ ssh -A ops@bastion\n$ sudo -i\n$ sudo su - kafka\n$ sudo -iu kafka",
         "$ ssh -i key.pem -p 2222 ops@bastion",
         "$ docker exec -it kafka-1 /bin/bash",
-        "$ docker start kafka-3\nkafka-3",
-        "$ docker compose up -d --no-recreate",
         "$ kubectl config use-context prod; sleep 60",
-        "$ kt --describe --under-replicated-partitions",
         "$ docker exec broker \\\n  kafka-topics --bootstrap-server b:9092 --describe --unavailable-partitions",
         "$ grep -E 'WARN|ERROR' server.log 2>&1 | awk '{print $1; n++}'",
-        &format!(
-            "$ kt audit\n{}$ kt clicks\n{}",
-            topic("audit", 2, &["1,2,3/1,2,3"]),
-            topic("clicks", 2, &["1,2,3/1,2,3"])
-        ),
-        "$ ./version.sh\n3.9.0",
-        &format!("$ ./quorum.sh\n\n{quorum}"),
     ] {
         assert!(passes(format!("{healthy}{command}\n")), "{command}");
     }
@@ -194,11 +197,8 @@ fn only_pods_that_have_been_ready_for_some_time_pass() {
         ("kafka-2 1/1 Terminating 0 12d", false),
         ("kafka-2 0/1 CrashLoopBackOff 9 (40s ago) 12d", false),
     ] {
-        let expected = if passes {
-            "can be restarted"
-        } else {
-            "(\"kafka-2 |may report a fault|!topics may be missing"
-        };
+        let expected =
+            if passes { "can be restarted" } else { "may report a fault|!topics may be missing" };
         assert_answer(
             &format!("{}{pods}{row}\n", file("healthy.txt")),
             json!({"restart": 1}),

@@ -37,7 +37,7 @@ fn a_snapshot_at_the_end_dates_the_lines_before_it() {
     let snapshot = file("healthy.json").replace("\"takenAt\"", &(gap + "\"takenAt\""));
     let text = [shrink("10:00:00"), routine(), shrink("10:30:00"), snapshot].concat();
     let said = headline(&[Input::streamed("all.txt", &text.replace('\n', "\r\n").into_bytes())]);
-    assert!(said.contains("all.txt: Line 1002 reports a fault"), "{said}");
+    assert!(said.contains("(all.txt, line 1002)"), "{said}");
 }
 
 #[test]
@@ -45,7 +45,7 @@ fn a_large_log_can_begin_inside_a_message() {
     let settings =
         "\tnode.id = 1\n\tunclean.leader.election.enable = false\n (kafka.server.KafkaConfig)\n";
     for (start, expected) in
-        [(settings, "can be restarted"), ("\tat a.B.c(B.java:1)\n", "Line 1 (\"at a.B.c")]
+        [(settings, "can be restarted"), ("\tat a.B.c(B.java:1)\n", "Line 1 was not understood")]
     {
         let log = (start.to_owned() + &routine()).into_bytes();
         let said = headline(&[Input::new("", &file("healthy.txt")), Input::streamed("a", &log)]);
@@ -93,7 +93,7 @@ fn a_file_that_can_not_be_streamed_is_refused_with_its_cause() {
     for (bytes, expected) in [
         (&b"\x1f\x8b\x08\0"[..], "Decompress"),
         (properties.as_bytes(), "at most 4 MiB"),
-        (logged.as_bytes(), "reports a fault"),
+        (logged.as_bytes(), "shrinks the ISR"),
     ] {
         let said = headline(&[
             Input::new("", &file("healthy.json")),

@@ -108,7 +108,7 @@ fn a_change_needs_a_later_description() {
         "$ kubectl apply -f kafka.yaml\n",
         "$ docker restart kafka-3\n",
     ] {
-        assert_answer(&format!("{whole}{change}"), restart(), Some(false), "[failed] Input");
+        assert_answer(&format!("{whole}{change}"), restart(), Some(false), "[not known] Input");
         assert_eq!(answer(&[change, &whole], restart()).1, Some(false), "{change}");
         assert_answer(
             &format!("{whole}{change}{whole}"),
@@ -186,7 +186,6 @@ fn only_a_confirmed_command_lifts_a_throttle() {
         (&raised, true),
         (&alter("topic orders", "--delete-config follower.replication.throttled.replicas"), true),
         ("Dynamic configs for broker 1 are:\n", true),
-        ("Clearing broker-level throttles on brokers 1,2,3\n", true),
         ("Clearing broker-level throttles on brokers 2,3\n", false),
         ("Clearing topic-level throttles on topic orders\n", true),
         (
@@ -201,6 +200,9 @@ fn only_a_confirmed_command_lifts_a_throttle() {
     ] {
         assert_answer(&format!("{throttled}{later}"), restart(), Some(passes), "Throttles");
     }
+    // The cluster may still have a default rate.
+    let cleared = throttled + "Clearing broker-level throttles on brokers 1,2,3\n";
+    assert_answer(&cleared, restart(), Some(false), "[not known] Throttles|!1 MB/s");
 }
 
 #[test]

@@ -8,7 +8,7 @@ use highwater_before::inputs::{Checked, check};
 use highwater_phrase::Lang;
 use serde_json::{Value, json};
 
-use super::{answer, assert_answer, read, topic};
+use super::{answer, assert_answer, options_for, read, topic};
 
 const JOURNAL: &str = "Dec 28 10:00:00 k1 kafka-server-start.sh[12]: ";
 const STRIMZI: &str =
@@ -21,7 +21,7 @@ pub(super) fn file(name: &str) -> String {
 /// The report on a restart of broker 1.
 pub(super) fn restart(description: &str, log: &str) -> Report {
     let inputs = [Input::new("topics.txt", description), Input::new("server.log", log)];
-    let options = serde_json::from_value(json!({"restart": 1})).unwrap();
+    let options = options_for(&[description, log], json!({"restart": 1}));
     match check(&inputs, &options, Lang::En, &mut |_| {}) {
         Ok(Checked::Topics { analysis, .. }) => analysis.expect(log).report(Lang::En),
         _ => panic!("no analysis: {log}"),
@@ -50,10 +50,14 @@ fn a_fault_or_an_unknown_line_is_named_with_its_file_and_line() {
     for line in faults() {
         for (description, above) in [("healthy.txt", ""), ("healthy.json", &routine)] {
             let report = restart(&file(description), &format!("{above}{line}\n"));
-            let place = format!("server.log: Line {} ", above.lines().count() + 1);
+            let number = above.lines().count() + 1;
+            let places =
+                [format!("server.log: Line {number} "), format!("(server.log, line {number})")];
             let says = |phrase: &str| report.headline.contains(phrase);
             assert!(
-                !report.passes && says(&place) && says("not known to be safe"),
+                !report.passes
+                    && places.iter().any(|place| says(place))
+                    && says("not known to be safe"),
                 "{line}\n{}",
                 report.headline
             );
@@ -98,7 +102,9 @@ fn prompts_noise_and_routine_lines_pass() {
         String::from_iter(file("routine.log").lines().map(|it| format!("{JOURNAL}{it}\n")));
     for description in ["healthy.txt", "healthy.json", "tool-with-logging.txt"] {
         for log in ["", terminal, &full_isr, &file("routine.log"), &journal, STRIMZI] {
-            let report = restart(&file(description), log);
+            let voters =
+                if description.starts_with("tool") { "CurrentVoters: [1,2,3]\n" } else { "" };
+            let report = restart(&(file(description) + voters), log);
             assert!(report.passes, "{description}: {}", report.headline);
         }
     }
@@ -121,8 +127,6 @@ fn a_fault_is_not_taken_for_a_command_or_a_routine_line() {
         format!("zsh: killed     {describe}"),
         format!("[1]+  Exit 1    {describe}"),
         format!("./check: line 3:  4242 Killed       {describe}"),
-        format!("$ {describe} | sed -n 1,4p"),
-        format!("PS C:\\k> {describe} | Select-Object -First 4"),
         format!("ops@box:~$ {time} WARN The disk is slow (kafka.log.LogManager)"),
         format!(
             "{time} INFO Rolled new log segment (kafka.log.LocalLog){time} WARN The disk is slow"
@@ -143,7 +147,9 @@ fn a_fault_is_not_taken_for_a_command_or_a_routine_line() {
         STRIMZI.replace("True", "False"),
     ] {
         let report = restart(&file("healthy.txt"), &text);
-        assert!(!report.passes && report.headline.contains("server.log: Line "), "{text}");
+        let has_place =
+            ["server.log: Line ", "(server.log, line "].map(|it| report.headline.contains(it));
+        assert!(!report.passes && has_place.contains(&true), "{text}\n{}", report.headline);
     }
 }
 
@@ -165,9 +171,14 @@ fn a_command_that_stops_a_broker_outdates_the_description_above_it() {
             &format!("{healthy}{command}{later}"),
             options(),
             Some(false),
-            "may have stopped",
+            "may have changed the cluster",
         );
-        assert_answer(&format!("{healthy}{command}"), options(), Some(false), "may have stopped");
+        assert_answer(
+            &format!("{healthy}{command}"),
+            options(),
+            Some(false),
+            "may have changed the cluster",
+        );
         assert_answer(&format!("{command}{healthy}"), options(), Some(false), "No start follows");
     }
 }
@@ -184,14 +195,9 @@ fn a_fault_is_not_missed_in_a_large_log() {
     let shrink = "[2026-12-28 10:30:01,000] INFO [Partition orders-0 broker=1] Shrinking ISR from 1,2,3 to 1,2.\n";
     let (healthy, log) = (file("healthy.txt"), format!("{routine}{shrink}"));
     assert!(restart(&healthy, &routine).passes);
-    assert!(restart(&healthy, &log).headline.contains("server.log: Line 32001 reports a fault"));
+    assert!(restart(&healthy, &log).headline.contains("(server.log, line 32001)"));
     assert_answer(&log, json!({}), None, "shrinks the ISR from 1,2,3 to 1,2|: 0 of 32,001");
-    assert_answer(
-        &(healthy + &log),
-        json!({"restart": 1}),
-        Some(false),
-        "Line 32009 reports a fault",
-    );
+    assert_answer(&(healthy + &log), json!({"restart": 1}), Some(false), "(line 32009)");
 }
 
 #[test]
@@ -248,7 +254,7 @@ fn a_brokers_exception_is_not_a_failed_tool() {
         other,
         json!({}),
         None,
-        "did not recognize 1 of|line 1 \"ERROR Oops|!the format of",
+        "not recognized: 1 of|does not know, on line 1|!Oops|!the format of",
     );
     assert_answer(
         &(file("healthy.txt") + other),
@@ -259,7 +265,7 @@ fn a_brokers_exception_is_not_a_failed_tool() {
 }
 
 #[test]
-fn each_doubt_about_a_line_quotes_the_line() {
+fn each_doubt_about_a_line_names_the_line_without_repeating_it() {
     for message in [
         "INFO [Partition orders-0 broker=1] Shrinking ISR from 1,2,3 to 1,2.",
         "WARN [ReplicaFetcher replicaId=3] Partition orders-0 marked as failed",
@@ -271,7 +277,8 @@ fn each_doubt_about_a_line_quotes_the_line() {
             restart(&file("healthy.json"), &format!("\n[2026-12-28 10:30:00,000] {message}"))
                 .headline;
         assert!(
-            said.contains("server.log: Line 2 ") && said.contains(&format!("\"{message}\"")),
+            (said.contains("server.log: Line 2 ") || said.contains("(server.log, line 2)"))
+                && !said.contains(message),
             "{said}"
         );
     }

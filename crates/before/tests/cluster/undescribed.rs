@@ -23,15 +23,16 @@ fn replacement(broker: u32) -> Value {
     json!({"replace": broker, "freeSpace": "500GB", "writeRates": "1MB/s"})
 }
 
-fn checks() -> [Value; 5] {
+fn checks(text: &str) -> [Value; 5] {
+    let space = text.contains("logDirs").then_some("500GB");
     let plan =
         r#"{"version":1,"partitions":[{"topic":"orders","partition":0,"replicas":[1,2,4]}]}"#;
     [
         json!({}),
         json!({"restart": 1}),
         json!({"setMinIsr": 2}),
-        json!({"plan": plan}),
-        replacement(1),
+        json!({"plan": plan, "freeSpace": space}),
+        json!({"replace": 1, "freeSpace": space, "writeRates": "1MB/s"}),
     ]
 }
 
@@ -52,13 +53,20 @@ fn only_a_plan_for_another_topic_passes_beside_an_undescribed_partition() {
     for (name, number) in [("audit", 0), ("orders", 1)] {
         let expected = format!("names partitions of {name}|!adds no risk|!The copy fits|!ACL");
         for text in inputs(name, number) {
-            for options in checks() {
+            for options in checks(&text) {
                 if name == "audit" && options.get("plan").is_some() {
                     assert_answer(
                         &text,
                         options,
                         Some(true),
                         "[not checked] Input|names partitions of audit",
+                    );
+                } else if options.get("plan").is_some() {
+                    assert_answer(
+                        &text,
+                        options,
+                        Some(false),
+                        &expected.replace("|!The copy fits", ""),
                     );
                 } else {
                     assert_answer(&text, options, Some(false), &expected);
@@ -71,7 +79,7 @@ fn only_a_plan_for_another_topic_passes_beside_an_undescribed_partition() {
 #[test]
 fn described_partitions_and_the_metadata_log_raise_no_doubt() {
     for text in inputs("orders", 0).into_iter().chain([with_log("__cluster_metadata-0", &[1])]) {
-        for options in checks() {
+        for options in checks(&text) {
             assert_answer(&text, options, Some(true), "!names partitions");
         }
     }

@@ -77,13 +77,13 @@ fn a_missing_or_invalid_directory_id_has_to_be_looked_up() {
 
 #[test]
 fn only_a_kraft_quorum_of_one_gets_the_warning() {
-    let expected = "a single controller|Run three controllers|!No single|!None for the settings";
+    let expected =
+        "a single controller|Run three controllers|!no single event|!None for the settings";
     assert_answer(&(orders() + &read("five-brokers/status.txt")), json!({}), Some(true), expected);
-    for options in
-        [json!({"controllers": [7, 8, 9]}), json!({"controllers": [9], "metadata": "zookeeper"})]
-    {
-        assert_answer(&orders(), options, Some(true), "!single controller|No single event");
-    }
+    let three = json!({"controllers": [7, 8, 9]});
+    assert_answer(&orders(), three, Some(true), "!single controller|no single event");
+    let zookeeper = json!({"controllers": [9], "metadata": "zookeeper"});
+    assert_answer(&orders(), zookeeper, Some(false), "!single controller|without a majority");
     assert_answer(&read("cases/two-single-nodes.yml"), json!({}), None, "a single controller");
     assert_answer(&read("files/cases/zookeeper.yaml"), json!({}), None, "!single controller");
 }

@@ -7,41 +7,44 @@ use super::{answer, assert_answer, read, topic};
 #[test]
 fn nothing_that_is_out_of_sync_passes_without_a_warning() {
     let snapshot = read("transcripts/out-of-sync/in0.json");
-    for options in
-        [json!({}), json!({"restart": 3}), json!({"replace": 3}), json!({"setMinIsr": 2})]
-    {
+    for options in [json!({"restart": 3}), json!({"replace": 3}), json!({"setMinIsr": 2})] {
         assert_answer(&snapshot, options, Some(true), "[warning] Replicas: |out of sync: broker 3");
     }
     // The replica's log has its full size, so nothing shows that it is catching up.
-    assert_answer(&snapshot, json!({}), Some(true), "!Copying|!catching up|!The copy fits");
+    assert_answer(
+        &snapshot,
+        json!({}),
+        Some(false),
+        "[failed] Racks|!Copying|!catching up|!The copy fits",
+    );
 }
 
 #[test]
-fn a_healthy_state_warns_about_what_one_failure_would_stop() {
+fn a_healthy_state_fails_if_one_failure_would_stop_writes() {
     let (orders, racks) = (topic("orders", 2, &["1,2,3/1,2,3"]), "1,2=a 3=b");
     assert_answer(
         &orders,
-        json!({"racks": "1=a 2=b 3=c"}),
+        json!({"racks": "1=a 2=b 3=c", "controllers": [1, 2, 3]}),
         Some(true),
         "[passed] Racks|![warning]",
     );
     assert_answer(
         &orders,
         json!({"racks": racks, "controllers": []}),
-        Some(true),
-        "[warning] Racks: A power loss in rack a",
+        Some(false),
+        "[failed] Racks: A power loss in rack a",
     );
     assert_answer(
         &orders,
         json!({"controllers": [1, 2]}),
-        Some(true),
-        "[warning] Quorum: Restarting broker 1 or 2",
+        Some(false),
+        "[failed] Quorum: Restarting broker 1 or 2",
     );
     assert_answer(
         &topic("orders", 3, &["1,2,3/1,2,3"]),
         json!({}),
-        Some(true),
-        "[warning] Replicas: Restarting",
+        Some(false),
+        "[failed] Replicas: Restarting",
     );
 }
 

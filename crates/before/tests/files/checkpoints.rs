@@ -109,15 +109,15 @@ fn an_offset_checkpoint_means_what_its_name_says() {
 
 #[test]
 fn a_damaged_line_is_an_error() {
-    assert_fails("$ cat x\n0\n2\n0 0\n4 l7", 5, "4 l7");
+    assert_fails("$ cat x\n0\n2\n0 0\n4 l7", 5, "\"4 …\"");
     assert_fails("0\n2\nt 0 1\n1 5", 4, "entry");
     assert_fails("0\n3\n0 0\n4 17\n$", 2, "is 3");
     assert_fails("0\n1\n0 0\n4 17", 2, "is 1");
     assert_fails("1\n1\n0 0", 1, "version 0");
     assert_fails("0\nx\n0 0", 2, "number of entries");
     assert_fails("0\n2\n3 0\n2 5", 4, "higher epoch");
-    assert_fails("t 0 1\nt 1 1\nt 2 x\nt 3 1", 3, "t 2 x");
-    assert_fails("$ grep t replication-offset-checkpoint\nt 0 x\nt 1 1", 2, "t 0 x");
+    assert_fails("t 0 1\nt 1 1\nt 2 x\nt 3 1", 3, "entry");
+    assert_fails("$ grep t replication-offset-checkpoint\nt 0 x\nt 1 1", 2, "entry");
     assert_fails("t 0 1\nt 0 2", 2, "one offset");
 }
 

@@ -55,7 +55,7 @@ fn beside_a_file_only_a_damaged_topic_is_an_error() {
     let Checked::Files(explanation) = checked(&[EPOCHS, "min.insync.replicas=2"]) else {
         panic!("a setting alone is no topic");
     };
-    assert!(explanation.skipped.unwrap().contains("min.insync.replicas=2"));
+    assert!(explanation.skipped.unwrap().contains("min.insync.replicas=…"));
     for damaged in [
         "Partition: 0 Leader: 1 Replicas: 1 Isr: 1",
         "partition 0, leader 1, replicas: 1, isrs: 1",

@@ -33,16 +33,15 @@ fn other_texts_are_left_alone() {
 fn a_mixed_paste_loses_no_part() {
     let text = EXAMPLES.join(TOPIC) + TOPIC;
     let explanation = read(&text).unwrap().unwrap();
-    assert_eq!(
-        explanation.sections,
-        EXAMPLES.iter().flat_map(|it| sections(it)).collect::<Vec<_>>()
-    );
+    let mut expected = Vec::from_iter(EXAMPLES.iter().flat_map(|it| sections(it)));
+    expected.sort_by_key(|section| std::cmp::Reverse(section.harm));
+    assert_eq!(explanation.sections, expected);
     for (line, rest) in text.lines().zip(explanation.rest[0].lines()) {
         assert_eq!(rest, if line.starts_with(['\t', '$', '#']) { line } else { "" });
     }
     let inputs = [Input::new("a", TOPIC), Input::new("b", "0\n1\n0 0")];
     assert_eq!(explain(&inputs, Lang::Ko).unwrap().unwrap().rest, [TOPIC, "\n\n"]);
-    assert_says("0\n1\n0 0\nwhat now?", &["line 4 \"what now?\""]);
+    assert_says("0\n1\n0 0\nwhat now?", &["line 4"]);
 }
 
 #[test]
@@ -54,7 +53,7 @@ fn a_large_input_is_refused() {
 #[test]
 fn the_related_scenarios_are_in_the_library() {
     let counts: Vec<_> = sections(&EXAMPLES.concat()).iter().map(|it| it.related.len()).collect();
-    assert_eq!(counts, [4, 4, 3, 6]);
+    assert_eq!(counts, [4, 6, 4, 3]);
 }
 
 proptest! {

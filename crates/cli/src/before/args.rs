@@ -1,5 +1,6 @@
-//! The arguments of `highwater before`: a question, as a command or as a released flag, and what all questions share.
+//! The arguments of `highwater before`: a question, as a command or as a flag, and what all questions share.
 
+use std::collections::BTreeSet;
 use std::path::PathBuf;
 
 use clap::ColorChoice;
@@ -12,13 +13,12 @@ use highwater_protocol::version::MetadataMode;
 use crate::args::LangArgs;
 use crate::outcome::CommandResult;
 use crate::snapshot::ClusterArgs;
-use crate::source::shell_word;
 
 const EXAMPLES: &str = "\
-Without a command, the current state is checked. A command exits with 0 only if its answer is yes.
+Without a command, the current state is checked. A check exits with 0 only if its answer is yes.
 
 Examples:
-  highwater before topics.txt
+  highwater before topics.txt quorum.txt
   highwater before restart 1 topics.txt quorum.txt";
 
 const RESTART_EXAMPLES: &str = "\
@@ -32,11 +32,11 @@ Examples:
 
 const REASSIGN_EXAMPLES: &str = "\
 Examples:
-  highwater before reassign plan.json topics.txt --throttle 50MB/s";
+  highwater before reassign plan.json topics.txt quorum.txt --throttle 50MB/s";
 
 const SET_EXAMPLES: &str = "\
 Examples:
-  highwater before set min.insync.replicas=2 topics.txt";
+  highwater before set min.insync.replicas=2 topics.txt quorum.txt";
 
 const CLUSTER: &str = "What the input may not say";
 const COPIES: &str = "Copies";
@@ -49,9 +49,9 @@ const FLAGS: &str = "Questions as flags";
 pub(crate) struct BeforeArgs {
     #[command(subcommand)]
     command: Option<QuestionCommand>,
-    /// Exit with 1 if a check fails
+    /// Refuse files without topics, which are otherwise only explained
     #[arg(long)]
-    fail_on_violation: bool,
+    pub(super) fail_on_violation: bool,
     /// Exclude a kind of fault from the check of the current state; repeatable
     #[arg(long, value_name = "KIND", value_parser = fault(), group = "mode")]
     pub(super) without: Vec<EventKind>,
@@ -60,13 +60,13 @@ pub(crate) struct BeforeArgs {
     /// As `before restart`
     #[arg(long, value_name = "ID", value_parser = node, group = "mode", help_heading = FLAGS)]
     restart: Vec<u32>,
-    /// As `before replace`, but the exit code needs --fail-on-violation
+    /// As `before replace`
     #[arg(long, value_name = "ID", value_parser = node, group = "mode", help_heading = FLAGS)]
     replace: Vec<u32>,
-    /// As `before reassign`, but the exit code needs --fail-on-violation
+    /// As `before reassign`
     #[arg(long, value_name = "PLAN", allow_hyphen_values = true, group = "mode", help_heading = FLAGS)]
     reassign: Vec<String>,
-    /// As `before set`, but the exit code needs --fail-on-violation
+    /// As `before set`
     #[arg(long, value_name = "SETTING", value_parser = min_isr, group = "mode", help_heading = FLAGS)]
     set: Vec<u8>,
 }
@@ -141,7 +141,7 @@ pub(super) struct SharedArgs {
     /// Likewise unclean.leader.election.enable
     #[arg(long, value_name = "on|off", value_parser = BoolishValueParser::new(), hide_possible_values = true, help_heading = CLUSTER)]
     pub(super) unclean: Option<bool>,
-    /// The brokers' racks, such as 1,2=a,3,4=b
+    /// The racks of brokers and controllers, such as 1,2=a,3,4=b
     #[arg(long, help_heading = CLUSTER)]
     pub(super) racks: Vec<String>,
     /// The node ids of the controller quorum's voters
@@ -150,6 +150,9 @@ pub(super) struct SharedArgs {
     /// No broker is a controller, or the cluster uses ZooKeeper
     #[arg(long, conflicts_with = "controllers", help_heading = CLUSTER)]
     pub(super) separate_controllers: bool,
+    /// The time with which a snapshot is compared, such as 2027-01-05T09:30:00Z; by default the clock's
+    #[arg(long, value_name = "TIME", help_heading = CLUSTER)]
+    pub(super) now: Option<String>,
     /// The replication throttle, such as 50MB/s
     #[arg(long, value_name = "RATE", help_heading = COPIES)]
     pub(super) throttle: Option<String>,
@@ -165,12 +168,15 @@ pub(super) struct SharedArgs {
     /// Print every finding, command and assumption
     #[arg(long, help_heading = OUTPUT)]
     pub(super) all: bool,
-    /// Print only errors and warnings
-    #[arg(short, long, conflicts_with_all = ["all", "json"], help_heading = OUTPUT)]
+    /// Print only errors, and the checks that warn or don't pass
+    #[arg(short, long, conflicts_with_all = ["all", "json", "markdown"], help_heading = OUTPUT)]
     pub(super) quiet: bool,
     /// Print JSON
     #[arg(long, help_heading = OUTPUT)]
     pub(super) json: bool,
+    /// Print the answer as Markdown
+    #[arg(long, conflicts_with_all = ["all", "json"], help_heading = OUTPUT)]
+    pub(super) markdown: bool,
     /// When to use colour; auto uses it on a terminal, unless NO_COLOR is set
     #[arg(long, value_name = "WHEN", default_value = "auto", help_heading = OUTPUT)]
     pub(super) color: ColorChoice,
@@ -198,10 +204,6 @@ pub(super) enum Question<'a> {
 pub(super) struct Request<'a> {
     pub(super) question: Question<'a>,
     pub(super) args: &'a SharedArgs,
-    /// Whether a failed check gives exit code 1.
-    pub(super) can_fail: bool,
-    /// Whether the question is a command rather than a released flag.
-    pub(super) is_command: bool,
 }
 
 impl BeforeArgs {
@@ -215,10 +217,7 @@ impl BeforeArgs {
             }
             None => (self.question_in_flags()?, &self.shared),
         };
-        let is_command = self.command.is_some();
-        let can_fail =
-            is_command || self.fail_on_violation || matches!(question, Question::Restart(_));
-        Ok(Request { question, args, can_fail, is_command })
+        Ok(Request { question, args })
     }
 
     fn question_in_flags(&self) -> Result<Question<'_>, CommandResult> {
@@ -237,22 +236,10 @@ impl BeforeArgs {
 }
 
 impl SharedArgs {
+    /// A file that is named twice is read once.
     pub(super) fn files(&self) -> impl Iterator<Item = &String> {
-        self.describe.iter().chain(&self.files)
-    }
-}
-
-impl Question<'_> {
-    /// The command line that asks the same, and fails unless the answer is yes.
-    pub(super) fn failing_form(self) -> String {
-        let words = match self {
-            Question::State => "--fail-on-violation".to_owned(),
-            Question::Restart(id) => format!("restart {id}"),
-            Question::Replace(id) => format!("replace {id}"),
-            Question::Reassign(plan) => format!("reassign {}", shell_word(plan)),
-            Question::SetMinIsr(value) => format!("set min.insync.replicas={value}"),
-        };
-        format!("highwater before {words} FILE")
+        let mut seen = BTreeSet::new();
+        self.describe.iter().chain(&self.files).filter(move |name| seen.insert(*name))
     }
 }
 

@@ -4,18 +4,18 @@ use std::collections::BTreeMap;
 use std::path::Path;
 use std::{fs, io};
 
-use highwater_before::cluster::Options;
 use highwater_before::files::Explanation;
+use highwater_before::{Harm, markdown};
 use highwater_phrase::files as text;
 
-use super::args::Request;
+use super::args::SharedArgs;
 use crate::outcome::CommandResult;
 use crate::report::pretty;
 
 /// The result where no input describes topics.
 pub(super) fn answer(
-    &Request { args, can_fail, .. }: &Request<'_>,
-    options: &Options,
+    args: &SharedArgs,
+    needs_topics: bool,
     explanation: &Explanation,
 ) -> Result<CommandResult, CommandResult> {
     let lang = args.lang.get();
@@ -23,13 +23,15 @@ pub(super) fn answer(
         String::new()
     } else if args.json {
         pretty(&BTreeMap::from([("explanation", explanation)]))
+    } else if args.markdown {
+        markdown::write(None, Some(explanation), lang)
     } else if args.out.is_none() && scenarios(explanation).next().is_some() {
         format!("{}\n{}\n", explanation.to_text(lang, args.all), text::use_out(lang))
     } else {
         explanation.to_text(lang, args.all)
     };
     // A script must not take an explanation for a check that passed.
-    if can_fail || *options != Options::default() {
+    if needs_topics {
         return Err(CommandResult { text, ..CommandResult::bad_input(text::needs_topics(lang)) });
     }
     if let Some(folder) = &args.out {
@@ -37,7 +39,9 @@ pub(super) fn answer(
             CommandResult::not_written(format!("{}: {error}", folder.display()))
         })?;
     }
-    Ok(CommandResult::fine(text))
+    let warnings = explanation.sections.iter().filter(|it| args.quiet && it.harm > Harm::Routine);
+    let errors = warnings.map(|it| format!("{}: {}\n", it.source, it.worst_finding())).collect();
+    Ok(CommandResult { errors, ..CommandResult::fine(text) })
 }
 
 pub(super) fn save(folder: &Path, explanation: &Explanation) -> io::Result<()> {

@@ -12,9 +12,10 @@ use std::{fs, io};
 
 use clap::ColorChoice;
 use highwater_before::Objection;
-use highwater_before::cluster::{Analysis, Error, Options, Progress, Report};
+use highwater_before::cluster::{Analysis, CheckStatus, Error, Options, Progress, Report};
 use highwater_before::files::Input;
 use highwater_before::inputs::{AnalysisError, Checked, check};
+use highwater_before::markdown;
 use highwater_phrase::{Lang, checks};
 
 use crate::outcome::{CommandResult, Exit};
@@ -25,12 +26,15 @@ use args::{Question, Request};
 
 pub(crate) fn before(before: &BeforeArgs) -> Result<CommandResult, CommandResult> {
     let request = before.request()?;
-    let Request { question, args, can_fail, .. } = request;
+    let Request { question, args } = request;
     let lang = args.lang.get();
     let mut options = options(&request)?;
     options.without = before.without.iter().map(|kind| kind.name().to_owned()).collect();
     let (analysis, explanation) = match check_files(&request, &options)? {
-        Checked::Files(explanation) => return files::answer(&request, &options, &explanation),
+        Checked::Files(explanation) => {
+            let needs_topics = before.fail_on_violation || options != Options::default();
+            return files::answer(args, needs_topics, &explanation);
+        }
         Checked::Topics { analysis, explanation } => (analysis, explanation),
     };
     let explained = || match &explanation {
@@ -57,7 +61,11 @@ pub(crate) fn before(before: &BeforeArgs) -> Result<CommandResult, CommandResult
         let has_change = matches!(question, Question::Reassign(_) | Question::SetMinIsr(_));
         CommandResult::fine(json::write(&analysis, &report, explanation.as_ref(), has_change, lang))
     } else if args.quiet {
-        CommandResult::fine(String::new())
+        let checks = report.checks.iter().filter(|check| check.status > CheckStatus::NotChecked);
+        let errors = checks.map(|check| screen::quiet_line(check, lang)).collect();
+        CommandResult { errors, ..CommandResult::fine(String::new()) }
+    } else if args.markdown {
+        CommandResult::fine(markdown::write(Some(&report), explanation.as_ref(), lang))
     } else {
         let details =
             if args.all { report.to_text(lang, true) + &explained() } else { String::new() };
@@ -66,10 +74,8 @@ pub(crate) fn before(before: &BeforeArgs) -> Result<CommandResult, CommandResult
     if !has_colour(args.color) {
         outcome.styles.clear();
     }
-    if !report.passes && can_fail {
+    if !report.passes {
         outcome.exit = Exit::Failed;
-    } else if !report.passes {
-        outcome.errors = checks::exits_with_zero(lang, question.failing_form()) + "\n";
     }
     Ok(outcome)
 }
@@ -85,21 +91,11 @@ fn has_colour(choice: ColorChoice) -> bool {
 }
 
 fn check_files(
-    &Request { args, is_command, .. }: &Request<'_>,
+    &Request { args, .. }: &Request<'_>,
     options: &Options,
 ) -> Result<Checked, CommandResult> {
     let lang = args.lang.get();
     let mut sources = input::open_all(args.files())?;
-    // A tool that fails leaves an empty file, but so does a search of a healthy log.
-    let mut empty = args
-        .files()
-        .zip(&sources)
-        .filter(|(name, source)| source.size() == 0 && !name.ends_with(".log"));
-    if is_command && let Some((name, _)) = empty.next() {
-        return Err(CommandResult::bad_input(format!(
-            "{name} is empty, so the tool that wrote it may have failed. Run that tool again with `2>&1`, or leave the file out"
-        )));
-    }
     if args.cluster.name().is_some() {
         sources.push(Box::new(args.cluster.take(lang)?.to_json().into_bytes()));
     }
@@ -108,6 +104,7 @@ fn check_files(
     let inputs: Vec<_> =
         names.zip(&sources).map(|(name, source)| Input::streamed(name, &**source)).collect();
     let mut options = options.clone();
+    options.now = args.now.clone().or_else(|| Some(clock()));
     options.is_brief = !args.all && !args.json && args.out.is_none();
     let bytes = sources.iter().map(|source| source.size()).sum();
     check(&inputs, &options, lang, &mut progress(bytes, args.quiet, lang))
@@ -120,7 +117,10 @@ fn options(&Request { question, args, .. }: &Request<'_>) -> Result<Options, Com
         Question::State => {}
         Question::Restart(id) => options.restart = Some(id),
         Question::Replace(id) => options.replace = Some(id),
-        Question::Reassign(file) => options.plan = Some(input::read(file)?),
+        Question::Reassign(file) => {
+            options.plan = Some(input::read(file)?);
+            options.plan_file = Path::new(file).is_file().then(|| file.to_owned());
+        }
         Question::SetMinIsr(value) => options.set_min_isr = Some(value),
     }
     options.kafka.clone_from(&args.kafka);
@@ -179,4 +179,9 @@ fn save(folder: &Path, analysis: &Analysis, report: &Report, lang: Lang) -> io::
         }
     }
     Ok(())
+}
+
+/// The current time, as `--now` takes it.
+fn clock() -> String {
+    humantime::format_rfc3339_seconds(std::time::SystemTime::now()).to_string()
 }

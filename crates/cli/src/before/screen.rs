@@ -21,6 +21,8 @@ struct Paragraph {
     sentences: Vec<String>,
     /// The style of the label, or without one of the sentences.
     style: Style,
+    /// Whether the text and the command are shown whole, even if the screen has too few rows.
+    is_whole: bool,
     /// The most rows in each round of sharing out the screen.
     rows_by_round: [usize; 3],
     command: Option<String>,
@@ -56,14 +58,13 @@ impl Paragraph {
     }
 
     fn command_lines(&self, width: usize) -> Vec<String> {
-        let Some(command) = &self.command else { return Vec::new() };
         let indent = " ".repeat(self.label.width());
-        let wrapped = wrap(&format!("{indent}  {command}"), width);
-        wrapped
-            .replacen(&format!("{indent}  "), &format!("{indent}$ "), 1)
-            .lines()
-            .map(String::from)
-            .collect()
+        let wrapped = |command| {
+            let text = wrap(&format!("{indent}  {command}"), width);
+            let text = text.replacen(&format!("{indent}  "), &format!("{indent}$ "), 1);
+            Vec::from_iter(text.lines().map(String::from))
+        };
+        self.command.iter().flat_map(|commands| commands.lines()).flat_map(wrapped).collect()
     }
 }
 
@@ -71,12 +72,12 @@ fn style_of(status: CheckStatus) -> Style {
     match status {
         CheckStatus::Passed => AnsiColor::Green.on_default().bold(),
         CheckStatus::NotChecked => Style::new().bold(),
-        CheckStatus::Warning => AnsiColor::Yellow.on_default().bold(),
+        CheckStatus::Warning | CheckStatus::NotKnown => AnsiColor::Yellow.on_default().bold(),
         CheckStatus::Failed => AnsiColor::Red.on_default().bold(),
     }
 }
 
-fn check_paragraph(check: &Check, passes: bool, label_width: usize, lang: Lang) -> Paragraph {
+fn check_paragraph(check: &Check, report: &Report, label_width: usize, lang: Lang) -> Paragraph {
     let (status, whole) =
         (check.status.label(lang), format!("{}: {}", check.title, check.evidence.join(" ")));
     let sentences =
@@ -86,13 +87,16 @@ fn check_paragraph(check: &Check, passes: bool, label_width: usize, lang: Lang) 
         sentences,
         style: style_of(check.status),
         rows_by_round: match check.status {
-            CheckStatus::Failed => [4, 6, ROWS],
+            CheckStatus::Failed | CheckStatus::NotKnown => [4, 6, ROWS],
             CheckStatus::Warning => [2, 3, 4],
             CheckStatus::Passed | CheckStatus::NotChecked => [1, 2, 2],
         },
-        // More input can only turn a yes into a no.
-        command: check.command.clone().filter(|_| passes),
-        command_round: 2,
+        // After a no, only what is not known needs more input.
+        command: check.command.clone().filter(|command| {
+            let is_next = report.next.iter().any(|next| next.command.as_ref() == Some(command));
+            !is_next && (report.passes || check.status == CheckStatus::NotKnown)
+        }),
+        command_round: if report.passes { 2 } else { 1 },
         ..Paragraph::default()
     }
 }
@@ -100,17 +104,14 @@ fn check_paragraph(check: &Check, passes: bool, label_width: usize, lang: Lang) 
 fn paragraphs(report: &Report, has_details: bool, lang: Lang) -> Vec<Paragraph> {
     let (verdict, reasons) = report.sentences.split_at(report.sentences.len().min(1));
     let worst = report.worst_status();
-    let is_in_row = |check: &Check, sentence: &String| {
-        let shown = if check.status > CheckStatus::NotChecked { check.evidence.len() } else { 0 };
-        check.evidence[..shown].contains(sentence)
-    };
-    let is_new = |sentence: &&String| !report.checks.iter().any(|check| is_in_row(check, sentence));
+    let is_new =
+        |sentence: &&String| !report.checks.iter().any(|it| it.evidence.contains(sentence));
     let mut all = vec![
         Paragraph {
             is_spaced: has_details,
             sentences: verdict.to_vec(),
             style: style_of(worst.unwrap_or(CheckStatus::Passed)),
-            rows_by_round: [3, 4, ROWS],
+            is_whole: true,
             ..Paragraph::default()
         },
         Paragraph {
@@ -124,7 +125,7 @@ fn paragraphs(report: &Report, has_details: bool, lang: Lang) -> Vec<Paragraph> 
     for (index, check) in report.checks.iter().enumerate() {
         all.push(Paragraph {
             is_spaced: index == 0,
-            ..check_paragraph(check, report.passes, label_width, lang)
+            ..check_paragraph(check, report, label_width, lang)
         });
     }
     all.extend(report.next.iter().map(|next| Paragraph {
@@ -132,9 +133,9 @@ fn paragraphs(report: &Report, has_details: bool, lang: Lang) -> Vec<Paragraph> 
         label: format!("{}: ", text::next(lang)),
         sentences: vec![next.text.clone()],
         style: Style::new().bold(),
-        rows_by_round: [3, 4, ROWS],
+        is_whole: true,
         command: next.command.clone(),
-        command_round: 0,
+        ..Paragraph::default()
     }));
     let faint = |sentences, is_spaced| Paragraph {
         is_spaced,
@@ -154,10 +155,13 @@ fn paragraphs(report: &Report, has_details: bool, lang: Lang) -> Vec<Paragraph> 
 
 /// The lines of each paragraph and of its command. Every paragraph gets one row, and then more in rounds while rows are left.
 fn share_out(paragraphs: &[Paragraph], width: usize) -> Vec<[Vec<String>; 2]> {
-    let mut shown =
-        Vec::from_iter(paragraphs.iter().map(|paragraph| [paragraph.lines(1, width), Vec::new()]));
+    let mut shown = Vec::from_iter(paragraphs.iter().map(|paragraph| match paragraph.is_whole {
+        true => [paragraph.lines(usize::MAX, width), paragraph.command_lines(width)],
+        false => [paragraph.lines(1, width), Vec::new()],
+    }));
     let spaces = paragraphs.iter().filter(|paragraph| paragraph.is_spaced).count();
-    let mut order = Vec::from_iter(0..paragraphs.len());
+    let mut order =
+        Vec::from_iter((0..paragraphs.len()).filter(|index| !paragraphs[*index].is_whole));
     order.sort_by_key(|index| std::cmp::Reverse(paragraphs[*index].rows_by_round));
     for round in 0..3 {
         for &index in &order {
@@ -174,6 +178,14 @@ fn share_out(paragraphs: &[Paragraph], width: usize) -> Vec<[Vec<String>; 2]> {
         }
     }
     shown
+}
+
+/// A check for `--quiet`. Its command has its own line, so that it can be copied.
+pub(super) fn quiet_line(check: &Check, lang: Lang) -> String {
+    let commands = check.command.iter().flat_map(|commands| commands.lines());
+    let commands = String::from_iter(commands.map(|command| format!("  {command}\n")));
+    let (status, evidence) = (check.status.label(lang), check.evidence.join(" "));
+    format!("[{status}] {}: {evidence}\n{commands}", check.title)
 }
 
 /// The answer, below its details if those were asked for. It comes last, so that it stays on the screen.

@@ -78,8 +78,8 @@ fn describes_cluster(text: &str) -> bool {
     let is_known = |block: &Block<'_>| match block {
         Block::Skipped { .. } => false,
         Block::Topics { paste, .. } => match &**paste {
-            // The error quotes the first unknown line. A tool's output that lacks only the topics has none.
-            Err(error) if error.wanted == Wanted::KnownFormat => error.found.is_empty() && has_data,
+            Err(error) if error.wanted == Wanted::KnownFormat => false,
+            Err(error) if error.wanted == Wanted::KnownContent => has_data,
             Err(error) => error.wanted != Wanted::Within(Limit::SkippedLines),
             Ok(_) => true,
         },

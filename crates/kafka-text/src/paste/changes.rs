@@ -3,6 +3,8 @@
 //! Source: `ConfigCommand`, `TopicCommand`, `ReassignPartitionsCommand`, `LeaderElectionCommand`, `FeatureCommand`,
 //! `MetadataQuorumCommand` and `ClusterTool`.
 
+use highwater_protocol::version::MetadataMode;
+
 use super::blocks::{Quote, arguments, is_name};
 use super::inventory::{BrokerFact, BrokerSetting, Change, ClusterFact, Listing};
 use super::reader::Reader;
@@ -151,6 +153,9 @@ impl Reader {
     /// Reads the command that ends on the current line. A throttle counts at once, since the user may be about to set it.
     pub(super) fn read_command(&mut self) {
         let (command, line) = (self.command.clone(), self.line);
+        if command.contains("kafka-topics") && arguments(&command, "--zookeeper").next().is_some() {
+            self.add_cluster(ClusterFact::Mode(MetadataMode::ZooKeeper));
+        }
         for change in of_command(&command) {
             if let Change::Topic(deleted) = &change
                 && command.contains("--delete")

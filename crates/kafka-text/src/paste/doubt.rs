@@ -12,6 +12,10 @@ pub enum Doubt {
     MayHideTopics(String, Absence),
     /// The input names partitions of these topics that it does not describe.
     Undescribed(Vec<String>),
+    /// The command on this line prints only some topics or lines.
+    Selection(Quote),
+    /// The snapshot was taken this many seconds ago, or its time can't be read.
+    OldSnapshot(Option<u64>),
     /// The leaders of this many partitions lack the listener that was used.
     MissingListener(usize),
     /// The broker that answered is behind the quorum.
@@ -28,8 +32,6 @@ pub enum Doubt {
     NotFetching(Vec<u32>),
     /// Reassignments may be in progress.
     NoReassignments(Absence),
-    /// Some brokers are voters, and the input doesn't say which.
-    UnknownVoters,
     /// These brokers could not be reached, and nothing shows that they were still running.
     NotReached(Vec<u32>),
     /// On this line of a log, a node exits because it contradicts the quorum. Its restart can truncate committed metadata.
@@ -42,10 +44,8 @@ pub enum Doubt {
     LoggedIsr(Quote),
     /// This line of a log follows a change of leader, which may be newer than the partitions.
     LoggedLeaderChange(Quote),
-    /// The command on this line may have stopped a broker after the partitions were described.
-    StopCommand(Quote),
-    /// This line runs an unknown program, possibly after the partitions were described.
-    UnknownProgram(Quote),
+    /// This line has an unknown command, which may have run after the partitions or the quorum were described.
+    UnknownCommand(Quote),
     /// This line changes the cluster, and may be newer than the output that it concerns.
     ChangeCommand(Quote),
     /// The command on this line stopped a broker before the partitions were described, and they don't show that yet.
@@ -54,9 +54,9 @@ pub enum Doubt {
     Plan(usize),
     /// Lines that were not read, and are not known to be harmless.
     NotUnderstood {
-        /// The first of them.
+        /// The first error among them, or else the first of them.
         line: usize,
-        /// Its beginning.
+        /// Its quote.
         text: String,
         /// How many there are.
         count: usize,
@@ -84,7 +84,7 @@ impl Doubt {
     /// Whether partitions may be missing.
     #[must_use]
     pub fn is_gap(&self) -> bool {
-        self.is_hidden_by_acls() || matches!(self, Doubt::Undescribed(_))
+        self.is_hidden_by_acls() || matches!(self, Doubt::Undescribed(_) | Doubt::Selection(_))
     }
 
     /// Whether ACLs may hide partitions.

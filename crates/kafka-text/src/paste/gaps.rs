@@ -88,23 +88,6 @@ pub(super) fn is_failed_job(line: &str) -> bool {
     is_report && !is_prompt(line) && !words.take(3).any(|word| word.eq_ignore_ascii_case("done"))
 }
 
-/// Whether a command keeps only the first or the last lines of a description of topics.
-pub(super) fn cuts_output(command: &str) -> bool {
-    let mut programs = command.split('|');
-    let is_cut = |program: &str| {
-        let mut words = program.split_whitespace();
-        match words.next() {
-            Some("head" | "tail" | "select" | "Select-Object") => true,
-            Some("sed") => !program.contains("s/") || words.any(|word| word == "-n"),
-            Some("awk") => program.contains("NR"),
-            Some("grep") => words.any(|word| word.starts_with("-m")),
-            _ => false,
-        }
-    };
-    programs.any(|it| ["kafka-topics", "kcat", "kafkacat"].iter().any(|tool| it.contains(tool)))
-        && programs.any(is_cut)
-}
-
 /// Whether a line heads another tool's table of partitions, whose rows are not read.
 pub(super) fn is_table_heading(line: &str) -> bool {
     let is_column = |word: &str, name: &&str| {

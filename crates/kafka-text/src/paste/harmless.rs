@@ -54,6 +54,25 @@ static NOISE_PHRASES: Phrases = Phrases::new(&[&[
     "[warning][os,container]",
 ]]);
 
+/// How the settings of the file for `--command-config` begin.
+const CLIENT_SETTINGS: &[&str] = &[
+    "bootstrap.servers=",
+    "client.id=",
+    "request.timeout.ms=",
+    "sasl.",
+    "security.protocol=",
+    "ssl.",
+];
+
+/// Whether a line is a client's setting, or continues `sasl.jaas.config`.
+fn is_client_setting(line: &str) -> bool {
+    let name = line.split_once('=').map(|(name, _)| name).filter(|name| !name.contains(' '));
+    name.is_some_and(|name| {
+        CLIENT_SETTINGS.iter().any(|start| line.starts_with(start))
+            || ["username", "password"].contains(&name) && line.ends_with(['\\', ';'])
+    })
+}
+
 /// Whether a line is a prompt with its command, markup, or a message that tools print on any cluster.
 pub(super) fn is_noise(line: &str) -> bool {
     // A log has millions of lines, and no other kind of noise begins with a date.
@@ -83,6 +102,7 @@ pub(super) fn is_noise(line: &str) -> bool {
         || is_fence(line)
         || is_typed(line)
         || !line.contains(char::is_alphanumeric)
+        || is_client_setting(line)
         || is_logger_name(line)
         || is_attaching(line)
         || status_lines::is_healthy(line)

@@ -133,10 +133,8 @@ pub enum ClusterFact {
 
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum Change {
-    /// A broker may have stopped.
-    Stop,
-    /// A program has run that is not known to be harmless.
-    UnknownProgram,
+    /// A command is not known to leave the brokers alone.
+    Unknown,
     /// Any partition or its inherited settings may have changed.
     Partitions,
     /// `--execute` without a confirmation, which may be what the user is about to run.

@@ -5,7 +5,7 @@ use serde::de::IgnoredAny;
 
 use super::inventory::ClusterFact;
 use super::reader::Reader;
-use super::{Doubt, Parsed, SkipReason, count_line_breaks, error, snapshot};
+use super::{Doubt, Parsed, SkipReason, count_line_breaks, error_about, snapshot};
 use crate::described::{DescriptionError, Wanted};
 
 /// Whether a text has one of the first keys of a format that is read.
@@ -63,8 +63,7 @@ impl Reader {
         } else if is_plan(json) {
             self.end_record()?;
             // `--execute` and `--generate` print the current assignment, which is no plan.
-            let heading = self.paste.skipped.last().map(|above| above.text.as_str());
-            if heading != Some("Current partition replica assignment") {
+            if self.skipped_text != "Current partition replica assignment" {
                 let is_plan =
                     |fact: &ClusterFact| matches!(fact, ClusterFact::Doubt(Doubt::Plan(_)));
                 self.paste.inventory.forget_cluster(self.line, is_plan);
@@ -83,12 +82,11 @@ impl Reader {
     }
 }
 
-/// The parser's own position counts from the start of the object, so it is left out.
+/// The parser's own position counts from the start of the object, so it is left out. So is a value that the parser quotes.
 fn syntax_error(line: usize, cause: &serde_json::Error) -> DescriptionError {
     let message = cause.to_string();
-    error(
-        line,
-        message.rsplit_once(" at line ").map_or(&message, |(what, _)| what),
-        Wanted::Syntax("JSON"),
-    )
+    let message = message.rsplit_once(" at line ").map_or(&*message, |(what, _)| what);
+    let has_value = cause.is_data() && !message.starts_with("missing field");
+    let end = message.find(['"', '`']).filter(|_| has_value).unwrap_or(message.len());
+    error_about(line, &message[..end], Wanted::Syntax("JSON"))
 }

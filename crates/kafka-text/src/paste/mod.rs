@@ -8,6 +8,7 @@
 #[doc(hidden)]
 pub mod blocks;
 mod changes;
+mod commands;
 mod configs;
 mod doubt;
 mod features;
@@ -19,6 +20,7 @@ pub mod inventory;
 mod json;
 mod kcat;
 mod nodes;
+mod offsets;
 mod other_lines;
 mod partitions;
 mod phrases;
@@ -30,7 +32,6 @@ mod sizes;
 mod snapshot;
 mod snapshot_time;
 mod status_lines;
-mod stops;
 mod strimzi;
 #[doc(hidden)]
 pub mod throttles;
@@ -43,7 +44,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use crate::described::{DescribedTopic, DescriptionError, Wanted};
 use crate::snapshot::Source;
 use blocks::compose::Format;
-use blocks::{Block, Input};
+use blocks::{Block, Input, excerpt, quote};
 #[doc(hidden)]
 pub use doubt::Doubt;
 use inventory::ClusterFact;
@@ -122,7 +123,7 @@ pub struct Paste {
     /// The lines in `skipped` that were read as the messages of a log.
     #[doc(hidden)]
     pub log_messages: BTreeSet<usize>,
-    /// The names of the files without content, which a failed export leaves.
+    /// The names of the logs without content.
     #[doc(hidden)]
     pub empty_inputs: Vec<String>,
     /// The name of each input, and the number of lines before it. Line numbers run through all of them.
@@ -224,7 +225,7 @@ pub enum Hint {
 pub struct SkippedLine {
     /// Its number, from 1.
     pub line: usize,
-    /// Its beginning.
+    /// Its beginning, without any value. It can be empty.
     pub text: String,
     /// Why.
     pub reason: SkipReason,
@@ -274,10 +275,10 @@ fn with_topics(paste: Paste) -> Parsed<Paste> {
         return Err(error(1, "", Wanted::TopicsOfSizes));
     }
     if let Some(tool) = paste.sources.iter().find(|source| source.ends_with(".sh")) {
-        return Err(error(1, tool, Wanted::TopicsOfTool));
+        return Err(error_about(1, tool, Wanted::TopicsOfTool));
     }
     Err(match paste.skipped.iter().find(|skipped| skipped.reason != SkipReason::Noise) {
-        Some(skipped) => error(skipped.line, &skipped.text, Wanted::DescribedLine),
+        Some(skipped) => error_about(skipped.line, &skipped.text, Wanted::DescribedLine),
         None => error(1, "", Wanted::Topics),
     })
 }
@@ -295,7 +296,7 @@ pub fn other_file(text: &str) -> Option<OtherFile> {
         Block::Checkpoint(_) => Some(OtherFile::Checkpoint),
         Block::ConsumerGroup(_) => Some(OtherFile::ConsumerGroups),
         Block::Damaged { error, .. } => error.problem.file(),
-        Block::Log(_) | Block::Skipped { .. } | Block::Topics { .. } => None,
+        Block::Log(_) | Block::Offsets(_) | Block::Skipped { .. } | Block::Topics { .. } => None,
     })
 }
 
@@ -314,12 +315,12 @@ fn count_line_breaks(text: &str) -> usize {
 
 type Parsed<T> = Result<T, DescriptionError>;
 
+/// An error in a line of the input, or in a part of that line.
 fn error(line: usize, found: &str, wanted: Wanted) -> DescriptionError {
-    DescriptionError { line, found: excerpt(found), wanted }
+    DescriptionError { line, found: quote(found), wanted }
 }
 
-fn excerpt(text: &str) -> String {
-    let mut chars = text.trim().chars().map(|c| if c.is_control() { ' ' } else { c });
-    let start: String = chars.by_ref().take(60).collect();
-    if chars.next().is_some() { start + "…" } else { start }
+/// An error about a name that has been read, such as that of a partition.
+fn error_about(line: usize, name: &str, wanted: Wanted) -> DescriptionError {
+    DescriptionError { line, found: excerpt(name), wanted }
 }

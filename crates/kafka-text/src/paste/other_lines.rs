@@ -6,7 +6,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use super::blocks::Quote;
 use super::blocks::log::{Entry, Message};
 use super::tool_messages::Announced;
-use super::{Doubt, MIN_ISR, PastedTopic, UNCLEAN, excerpt, harmless, routine};
+use super::{Doubt, MIN_ISR, PastedTopic, UNCLEAN, harmless, routine};
 
 #[derive(Default)]
 pub(super) struct OtherLines {
@@ -17,8 +17,8 @@ pub(super) struct OtherLines {
     created: BTreeSet<Option<String>>,
     /// For each partition, each ISR that a log has, with its first line.
     isrs: BTreeMap<String, BTreeMap<String, Quote>>,
-    /// The number and the beginning of the first line that was not understood.
-    first_unknown: Option<(usize, String)>,
+    /// The first error that was not understood, or else the first such line. The flag is set unless it is an error.
+    first_unknown: Option<(bool, Quote)>,
     unknown_count: usize,
     /// Lines of one word, which may be the name of a topic.
     words: Vec<(usize, String)>,
@@ -53,18 +53,10 @@ impl OtherLines {
     }
 
     pub(super) fn add_unknown(&mut self, line: usize, text: &str) {
-        let is_word = !text.contains(char::is_whitespace);
-        if !is_word && self.first_unknown.as_ref().is_some_and(|(first, _)| *first < line) {
-            self.unknown_count += 1;
-            return;
-        }
-        // The time would fill half of the excerpt.
-        let start = routine::level(text).and_then(|word| text.find(word)).unwrap_or(0);
-        let unknown = (line, excerpt(&text[start..]));
-        if is_word {
-            self.words.push(unknown);
+        if text.contains(char::is_whitespace) {
+            self.count_unknown(line, text);
         } else {
-            self.count_unknown(unknown);
+            self.words.push((line, text.to_owned()));
         }
     }
 
@@ -77,8 +69,15 @@ impl OtherLines {
         }
     }
 
-    fn count_unknown(&mut self, unknown: (usize, String)) {
-        self.first_unknown = self.first_unknown.take().into_iter().chain([unknown]).min();
+    fn count_unknown(&mut self, line: usize, text: &str) {
+        let is_minor = !routine::is_error(text);
+        if self
+            .first_unknown
+            .as_ref()
+            .is_none_or(|known| (is_minor, line) < (known.0, known.1.line))
+        {
+            self.first_unknown = Some((is_minor, Quote::new(line, text)));
+        }
         self.unknown_count += 1;
     }
 
@@ -137,21 +136,24 @@ impl OtherLines {
                 topics.iter().map(|topic| &*topic.described.name).insert_all();
             for (line, word) in std::mem::take(&mut self.words) {
                 if !names.contains(&*word) {
-                    self.count_unknown((line, word));
+                    self.count_unknown(line, &word);
                 }
             }
         }
         for ((name, value), line) in std::mem::take(&mut self.settings) {
             if topics.iter().any(|topic| is_riskier(name, &value, topic)) {
-                self.count_unknown((line, format!("{name} = {}", excerpt(&value))));
+                self.count_unknown(line, &format!("{name}={value}"));
             }
         }
         if let Some(line) = self.smaller_isr(topics) {
             self.note(Doubt::LoggedIsr(line));
         }
         let count = self.unknown_count;
-        let unknown =
-            self.first_unknown.map(|(line, text)| Doubt::NotUnderstood { line, text, count });
+        let unknown = self.first_unknown.map(|(_, Quote { line, text })| Doubt::NotUnderstood {
+            line,
+            text,
+            count,
+        });
         // The advice for several lines is to leave the log out, which would also hide the known event.
         let unknown = unknown.filter(|_| count == 1 || self.logged.is_none());
         self.logged.into_iter().chain(unknown)

@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 
 use super::inventory::{BrokerFact, PartitionFact};
 use super::reader::Reader;
-use super::{MAX_PARTITIONS, Parsed, error};
+use super::{MAX_PARTITIONS, Parsed, error, error_about};
 use crate::described::{DescribedPartition, Limit, Wanted};
 
 /// Where the outputs that describe partitions begin.
@@ -49,7 +49,7 @@ impl Reader {
         offline: &[u32],
         line: usize,
     ) -> Parsed<()> {
-        self.stops.note_description(line);
+        self.commands.note_partition(topic, line);
         validate(&new, line)?;
         let described = &mut self.paste.topics[topic].described;
         let record = self.paste.inventory.topic(&described.name);
@@ -108,7 +108,7 @@ impl Reader {
             || heading.is_some_and(|heading| heading.has_other_id)
         {
             let wanted = Wanted::SameState { earlier_line: first, is_in_earlier_input: false };
-            return Err(error(line, &format!("{}-{}", described.name, new.number), wanted));
+            return Err(error_about(line, &format!("{}-{}", described.name, new.number), wanted));
         }
         let has_left = |id: &&u32| {
             new.replicas.contains(id) && (new.leader.is_none() || !new.isr.contains(id))
@@ -134,12 +134,12 @@ fn validate(partition: &DescribedPartition, line: usize) -> Parsed<()> {
     for ids in [replicas, isr, adding, removing].into_iter().chain(elr) {
         if ids.len() > MAX_REPLICAS || (1..ids.len()).any(|end| ids[..end].contains(&ids[end])) {
             let ids: Vec<String> = ids.iter().map(u32::to_string).collect();
-            return Err(error(line, &ids.join(","), Wanted::BrokersOnce));
+            return Err(error_about(line, &ids.join(","), Wanted::BrokersOnce));
         }
     }
     let mut members = isr.iter().chain(leader).chain(adding).chain(removing);
     match members.find(|id| !replicas.contains(id)) {
-        Some(id) => Err(error(line, &id.to_string(), Wanted::KnownReplicas)),
+        Some(id) => Err(error_about(line, &id.to_string(), Wanted::KnownReplicas)),
         None => Ok(()),
     }
 }

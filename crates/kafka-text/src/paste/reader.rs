@@ -6,26 +6,29 @@ use std::collections::BTreeMap;
 use highwater_input::{is_log, is_noise, is_prompt, strip_markup, unquote};
 
 use super::blocks::is_name;
+use super::commands::Commands;
 use super::configs::{self, Owner};
 use super::gaps::is_stack_frame;
-use super::inventory::{ClusterFact, Rate, Throttle};
+use super::inventory::{Change, ClusterFact, Rate, Throttle};
 use super::nodes::lists_brokers;
 use super::other_lines::OtherLines;
 use super::partitions::Outputs;
 use super::quorum::{QuorumOutput, Table};
 use super::snapshot_time::SnapshotTime;
-use super::stops::Stops;
 use super::strimzi::Resources;
 use super::topics::{self, Record};
 use super::{
     Hint, MAX_PARTITIONS, MAX_SKIPPED, Parsed, Paste, PastedTopic, SkipReason, SkippedLine,
-    count_line_breaks, error, excerpt, tool_messages,
+    count_line_breaks, error, quote, tool_messages,
 };
 use super::{gaps, harmless, rates, sizes};
 use crate::described::{DescribedTopic, Limit, Wanted};
 
 /// A longer line is not split into words. kcat's output for the most partitions fits, also if its lines are joined.
 const MAX_LINE_BYTES: usize = 32 << 20;
+
+/// So much of a skipped line shows what kind of line it is.
+const SKIPPED_BYTES: usize = 100;
 
 /// The heading that the following lines belong to.
 #[derive(Clone, Copy, Default)]
@@ -66,7 +69,9 @@ pub(super) struct Reader {
     /// The line on which it begins.
     pub(super) command_line: usize,
     command_continues: bool,
-    pub(super) stops: Stops,
+    pub(super) commands: Commands,
+    /// The beginning of the latest line that was skipped. No output has it.
+    pub(super) skipped_text: String,
     has_gap: bool,
     /// The first line of the current input.
     pub(super) first_line: usize,
@@ -76,6 +81,8 @@ pub(super) struct Reader {
     /// The time of the latest snapshot, which describes the cluster.
     pub(super) latest_snapshot: Option<String>,
     pub(super) snapshots: rates::Snapshots,
+    /// The output of `kafka-get-offsets.sh`, by topic and partition.
+    pub(super) offsets: BTreeMap<(String, u32), u64>,
 }
 
 impl Reader {
@@ -97,7 +104,13 @@ impl Reader {
         reader.end_strimzi();
         let paste = &mut reader.paste;
         paste.log_messages = std::mem::take(&mut reader.other_lines.messages);
-        for doubt in std::mem::take(&mut reader.other_lines).doubts(&paste.topics) {
+        let selection = reader.commands.doubt(|topic| {
+            let created = Change::CreatedTopic(paste.topics[topic].described.name.clone());
+            let mut facts = paste.inventory.cluster.iter().map(|entry| &entry.fact);
+            facts.any(|fact| matches!(fact, ClusterFact::Changed(change, _) if *change == created))
+        });
+        for doubt in std::mem::take(&mut reader.other_lines).doubts(&paste.topics).chain(selection)
+        {
             paste.inventory.add_doubt(reader.line, doubt);
         }
         Ok(reader)
@@ -106,8 +119,7 @@ impl Reader {
     fn read_input(&mut self, mut rest: &str) -> Parsed<()> {
         while !rest.is_empty() {
             let line = rest.split_inclusive('\n').next().unwrap_or(rest);
-            let (is_empty, skipped) = (line.trim_ascii().is_empty(), self.paste.skipped.len());
-            let length = if is_empty {
+            let length = if line.trim_ascii().is_empty() {
                 line.len()
             } else if let Some(length) = self.json(line, rest)? {
                 length
@@ -121,9 +133,6 @@ impl Reader {
                 }
                 line.len()
             };
-            if !is_empty && self.paste.skipped.len() == skipped {
-                self.stops.note_output();
-            }
             if self.paste.skipped.len() > MAX_SKIPPED {
                 return Err(error(self.line, line, Wanted::Within(Limit::SkippedLines)));
             }
@@ -144,7 +153,7 @@ impl Reader {
         self.brokers_to_come = 0;
         self.kcat_brokers.clear();
         self.other_lines.is_listing_settings = false;
-        std::mem::take(&mut self.stops).end_input(&mut self.paste.inventory);
+        self.commands.end_input(&mut self.paste.inventory);
         self.line += 1;
         self.paste.inventory.end_input(self.line);
         self.first_line = self.line;
@@ -160,7 +169,6 @@ impl Reader {
             return self.end_record();
         }
         if topics::is_output(text) {
-            self.stops.note_description(self.line);
             self.quorum.is_awaited = false;
             self.check_end(text);
             return self.topics_line(text);
@@ -171,7 +179,7 @@ impl Reader {
         }
         let is_command = continues || is_command(text);
         if is_command || harmless::is_typed(text) {
-            self.stops.read(self.line, text, &mut self.paste.inventory);
+            self.commands.read(self.line, text);
         }
         if is_command {
             self.end_record()?;
@@ -186,9 +194,10 @@ impl Reader {
             }
             self.quorum.is_awaited = self.command.contains("kafka-metadata-quorum");
             self.context = Context::None;
-            let is_cut = gaps::is_failed_job(text)
-                || !self.command_continues && gaps::cuts_output(&self.command);
-            self.skip(text, if is_cut { SkipReason::Gap } else { SkipReason::Noise });
+            self.skip(
+                text,
+                if gaps::is_failed_job(text) { SkipReason::Gap } else { SkipReason::Noise },
+            );
             if harmless::may_be_logged(text) {
                 self.other_lines.read(self.line, text);
             }
@@ -202,7 +211,8 @@ impl Reader {
             && (gaps::is_failure(text) || harmless::may_be_logged(text));
         let is_connection_error = self.connection_error(text);
         if !is_log
-            && (!ends_configs && self.configs_line(text)?
+            && (self.offsets_line(text)
+                || !ends_configs && self.configs_line(text)?
                 || self.kcat_line(text)?
                 || self.nodes_line(text)?)
         {
@@ -232,7 +242,7 @@ impl Reader {
         {
             self.skip(text, SkipReason::Gap);
         } else if is_connection_error
-            || self.stops.is_echo(self.line, text)
+            || self.commands.is_echo(self.line, text)
             || self.is_listed_group(text)
             || is_stack_frame(text) && self.above().is_some()
         {
@@ -254,7 +264,6 @@ impl Reader {
             return self.end_record();
         } else {
             let reason = if tool_messages::is_success(text) {
-                self.stops.note_output();
                 SkipReason::Noise
             } else {
                 SkipReason::Unrecognized
@@ -282,10 +291,11 @@ impl Reader {
     fn continues_trace(&self, text: &str) -> bool {
         const CONNECTION_ERRORS: [&str; 3] = ["java.net.", "java.nio.", "java.io."];
         self.above().is_some_and(|above| {
-            let is_in_trace = above.text.starts_with("at ")
-                || above.reason == SkipReason::Noise && above.text.starts_with("... ");
+            let is_in_trace = self.skipped_text.starts_with("at ")
+                || above.reason == SkipReason::Noise && self.skipped_text.starts_with("... ");
             is_in_trace && (gaps::is_elided_frames(text) || text.starts_with("Caused by: "))
-                || is_log(&above.text) && CONNECTION_ERRORS.iter().any(|it| text.starts_with(it))
+                || is_log(&self.skipped_text)
+                    && CONNECTION_ERRORS.iter().any(|it| text.starts_with(it))
         })
     }
 
@@ -312,9 +322,10 @@ impl Reader {
 
     pub(super) fn skip(&mut self, text: &str, reason: SkipReason) {
         if reason == SkipReason::Gap && !std::mem::replace(&mut self.has_gap, true) {
-            self.add_cluster(ClusterFact::Gap(excerpt(text)));
+            self.add_cluster(ClusterFact::Gap(quote(text)));
         }
-        self.paste.skipped.push(SkippedLine { line: self.line, text: excerpt(text), reason });
+        text[..text.floor_char_boundary(SKIPPED_BYTES)].clone_into(&mut self.skipped_text);
+        self.paste.skipped.push(SkippedLine { line: self.line, text: quote(text), reason });
     }
 
     pub(super) fn add_hint(&mut self, hint: Hint) {
@@ -334,7 +345,7 @@ impl Reader {
             return Ok(*index);
         }
         if !(1..=MAX_NAME_LENGTH).contains(&name.len())
-            || name.contains(|c: char| c.is_whitespace() || c.is_control())
+            || name.contains(|c: char| c.is_whitespace() || c.is_control() || c == '=')
         {
             return Err(error(line, name, Wanted::TopicName));
         }

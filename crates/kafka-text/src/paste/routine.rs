@@ -246,6 +246,12 @@ pub(super) fn is_below_warning(line: &str) -> bool {
     matches!(level, Some("INFO" | "DEBUG" | "TRACE")) && !has_warning(line)
 }
 
+/// Whether a line's level is ERROR or FATAL.
+pub(super) fn is_error(line: &str) -> bool {
+    let mut words = line.split_ascii_whitespace().take(5);
+    words.any(|word| matches!(word.trim_matches(['[', ']', ':']), "ERROR" | "FATAL"))
+}
+
 /// The word that gives a line's level.
 pub(super) fn level(line: &str) -> Option<&str> {
     let is_framework = |word: &str| word.starts_with("SLF4J") || word.starts_with("log4j:");

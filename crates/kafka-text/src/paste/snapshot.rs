@@ -13,7 +13,7 @@ use super::inventory::{
 use super::quorum::Lag;
 use super::reader::Reader;
 use super::throttles::REPLICAS;
-use super::{Doubt, MIN_ISR, Parsed, UNCLEAN, error, excerpt};
+use super::{Doubt, MIN_ISR, Parsed, UNCLEAN, error, error_about, excerpt};
 use crate::described::{DescribedPartition, Wanted};
 use crate::snapshot::{
     Absence, FORMAT, Fact, Freshness, LogDir, Mode, Quorum, QuorumMember, Setting, Settings,
@@ -47,7 +47,7 @@ impl Reader {
             }
         };
         if version != VERSION {
-            return Err(error(self.line, &version.to_string(), Wanted::SnapshotVersion));
+            return Err(error_about(self.line, &version.to_string(), Wanted::SnapshotVersion));
         }
         let mut snapshot = parsed.map_err(|cause| self.invalid_json(&cause))?;
         self.add_samples(&snapshot)?;
@@ -231,7 +231,7 @@ impl Reader {
         let moves = snapshot.reassignments.get().into_iter().flatten();
         let moves: BTreeMap<_, _> = moves.map(|it| ((&it.topic, it.partition), it)).insert_all();
         if self.required(&snapshot.topics, "topics")?.is_empty() {
-            return Err(error(self.line, "topics: []", Wanted::VisibleTopics));
+            return Err(error_about(self.line, "topics: []", Wanted::VisibleTopics));
         }
         for topic in snapshot.topics.take().into_iter().flatten() {
             let index = self.topic(&topic.name, self.line)?;
@@ -276,7 +276,7 @@ impl Reader {
     }
 
     fn required<'a, T>(&self, fact: &'a Fact<T>, name: &str) -> Parsed<&'a T> {
-        fact.get().map_err(|_| error(self.line, name, Wanted::Field("value")))
+        fact.get().map_err(|_| error_about(self.line, name, Wanted::Field("value")))
     }
 }
 

@@ -56,7 +56,7 @@ impl Reader {
         self.end_record()?;
         self.context = Context::None;
         let documents = load(text).map_err(|cause| {
-            error(
+            super::error_about(
                 self.line + cause.marker().line().saturating_sub(1),
                 cause.info(),
                 Wanted::Syntax("YAML"),

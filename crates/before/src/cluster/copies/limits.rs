@@ -101,7 +101,7 @@ impl Limits {
         }
     }
 
-    fn chosen(&self, throttle: Throttle) -> Option<Rate> {
+    pub(in crate::cluster) fn chosen(&self, throttle: Throttle) -> Option<Rate> {
         self.chosen.iter().filter(|(kind, _)| *kind == throttle).map(|(_, rate)| *rate).min()
     }
 

@@ -51,6 +51,7 @@ fn shapes(kafka: KafkaVersion) -> impl Strategy<Value = Shape> {
             layout.stopped = if stops { intersection(down, layout.isr) } else { BrokerSet::EMPTY };
             layout.setting = new_min_isr.map(Setting::min_isr);
             let rules = Possibility {
+                last_in_sync: None,
                 kafka,
                 min_isr,
                 unclean,
@@ -110,6 +111,7 @@ fn wide_shapes(kafka: KafkaVersion) -> impl Strategy<Value = Shape> {
             layout.setting = new_min_isr.map(Setting::min_isr);
             let lost_power = lost_power && !has_leader;
             let rules = Possibility {
+                last_in_sync: None,
                 kafka,
                 min_isr,
                 unclean,
@@ -235,6 +237,7 @@ fn a_wide_partition_needs_as_few_simulations_as_a_narrow_one() {
         let shape = |min_isr| {
             let kafka = Generation::Strict.into();
             let rules = Possibility {
+                last_in_sync: None,
                 kafka,
                 min_isr,
                 unclean: false,

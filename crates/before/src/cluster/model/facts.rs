@@ -94,8 +94,9 @@ impl Model {
                 ClusterFact::Quorum(_)
                 | ClusterFact::QuorumFailed
                 | ClusterFact::Voters(_)
-                | ClusterFact::CombinedNodes
                 | ClusterFact::Controller(_) => {}
+                // `against_options` compares this with the typed voters.
+                ClusterFact::CombinedNodes => {}
                 // `Inventory::release` has combined these.
                 ClusterFact::Mode(_)
                 | ClusterFact::Version(_)

@@ -60,10 +60,11 @@ impl Model {
             };
             match change {
                 Change::UnconfirmedPlan if may_be_intended => true,
-                Change::Stop
-                | Change::UnknownProgram
-                | Change::Partitions
-                | Change::UnconfirmedPlan => is_above(Some(described)),
+                Change::Partitions | Change::UnconfirmedPlan => is_above(Some(described)),
+                Change::Unknown => {
+                    is_above(Some(described))
+                        && quorums.is_none_or(|[_, last]| !inventory.precedes(last, line))
+                }
                 Change::Reassigned(name, number) => {
                     let record = inventory.topics.get(name);
                     let mut descriptions =
@@ -100,16 +101,13 @@ impl Model {
                 }
             }
         };
-        let (mut outdating, mut unknown, mut stopped) = (None, None, Vec::new());
+        let (mut outdating, mut stopped) = (None, Vec::new());
         for entry in commands {
             match &entry.fact {
                 ClusterFact::Changed(change, _)
                     if outdating.is_some() || is_shown(change, entry.line) => {}
-                ClusterFact::Changed(Change::Stop, quote) => {
-                    outdating = Some(Doubt::StopCommand(quote.clone()))
-                }
-                ClusterFact::Changed(Change::UnknownProgram, quote) => {
-                    unknown.get_or_insert_with(|| Doubt::UnknownProgram(quote.clone()));
+                ClusterFact::Changed(Change::Unknown, quote) => {
+                    outdating = Some(Doubt::UnknownCommand(quote.clone()))
                 }
                 ClusterFact::Changed(_, quote) => {
                     outdating = Some(Doubt::ChangeCommand(quote.clone()))
@@ -121,7 +119,7 @@ impl Model {
         let not_shown =
             stopped.last().filter(|_| stopped.len() > self.count_gone(topics.into_values()));
         let not_shown = not_shown.map(|quote| Doubt::StopNotShown((*quote).clone()));
-        self.doubts.extend(outdating.or(not_shown).or(unknown));
+        self.doubts.extend(outdating.or(not_shown));
     }
 
     /// The number of brokers with replicas that are in no ISR of a partition with a leader, and that no tool lists as running.

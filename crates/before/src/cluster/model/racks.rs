@@ -84,9 +84,10 @@ impl Model {
                 }
             }
         }
+        let voters = self.voters();
         for (id, (name, line)) in racks {
             // A typed broker without partitions is added, but not known to run.
-            if self.brokers.contains_key(&id) || inventory.is_typed(line) {
+            if self.brokers.contains_key(&id) || inventory.is_typed(line) && !voters.contains(&id) {
                 self.node(id).rack = Some(name.into());
             } else {
                 self.configured_racks.insert(id, name.into());

@@ -23,13 +23,6 @@ impl Model {
         if self.quorum.lacks_controller {
             self.doubts.insert(Doubt::NoController);
         }
-        if self.quorum.has_combined_nodes
-            && self.quorum.typed_voters.is_none()
-            && self.voters().is_empty()
-            && !self.brokers.is_empty()
-        {
-            self.doubts.insert(Doubt::UnknownVoters);
-        }
     }
 
     /// Whether the lag in `--status` may be that of a broker with replicas. A voter that is known to be down explains the lag.

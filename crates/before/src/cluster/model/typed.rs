@@ -2,6 +2,8 @@
 
 use std::collections::BTreeSet;
 
+use highwater_kafka_text::paste::Doubt;
+use highwater_kafka_text::paste::blocks::log::utc;
 use highwater_kafka_text::paste::inventory::{BrokerFact, ClusterFact, Inventory, Origin};
 
 use super::Model;
@@ -9,6 +11,18 @@ use super::contradictions::{Contradiction, Kind};
 use crate::cluster::versions::{may_be_same_release, may_use_mode, typed_mode};
 use crate::cluster::{Error, Options};
 use crate::objection::MAX_CLUSTER_SIZE;
+
+/// An older snapshot supports no yes. The restart of one broker can take this long.
+const MAX_SNAPSHOT_SECONDS: i64 = 5 * 60;
+/// How far the clock of the machine that took a snapshot may be ahead.
+const MAX_SKEW_SECONDS: i64 = 60;
+
+fn age_doubt(taken_at: &str, now: i64) -> Option<Doubt> {
+    let age = utc(taken_at).map(|time| now - time);
+    let is_recent =
+        age.is_some_and(|age| (-MAX_SKEW_SECONDS..=MAX_SNAPSHOT_SECONDS).contains(&age));
+    (!is_recent).then(|| Doubt::OldSnapshot(age.and_then(|age| age.try_into().ok())))
+}
 
 /// Reads `1=a,2=b` or `1,2=a 3,4=b`.
 fn racks(typed: &str) -> Result<Vec<(u32, String)>, Error> {
@@ -58,6 +72,12 @@ impl Model {
                 if options.metadata.is_some() { "--metadata" } else { "--kafka" },
                 ClusterFact::Mode(mode),
             );
+        }
+        if let Some(now) = &options.now {
+            let now = utc(now.trim()).ok_or_else(|| Error::Time(now.clone()))?;
+            if let Some(doubt) = inventory.snapshot_time().and_then(|time| age_doubt(time, now)) {
+                inventory.add_cluster(0, ClusterFact::Doubt(doubt));
+            }
         }
         let line = inventory.add_origin(Origin::Option("--racks"));
         for (id, rack) in racks(&options.racks)? {

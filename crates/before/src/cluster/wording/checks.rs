@@ -1,18 +1,18 @@
 //! The evidence of each check, or the command that would supply it.
 
-use std::cmp::Reverse;
-
+use highwater_kafka_text::paste::Doubt;
 use highwater_kafka_text::paste::blocks::excerpt;
 use highwater_kafka_text::paste::inventory::{Origin, Rate};
 use highwater_phrase::{Lang, before, checks as text, copies, grouped};
-use highwater_protocol::sorting::SharedSort;
 
 use super::SERVER;
 use super::lists::{about, first_few};
 use crate::cluster::checks::{Asked, check_of};
 use crate::cluster::model::contradictions::{Contradiction, Kind};
 use crate::cluster::space::Fit;
-use crate::cluster::{Analysis, Check, CheckName, CheckStatus, Question, Risk};
+use crate::cluster::{Analysis, Check, CheckName, CheckStatus, Effect, Question, Risk};
+use crate::objection::quoted;
+use crate::ranking::Harm;
 
 /// How many findings, contradictions or offline directories a check names.
 const SHOWN: usize = 3;
@@ -25,6 +25,7 @@ impl CheckStatus {
             CheckStatus::Passed => text::passed(lang),
             CheckStatus::NotChecked => text::not_checked(lang),
             CheckStatus::Warning => text::warning(lang),
+            CheckStatus::NotKnown => text::not_known(lang),
             CheckStatus::Failed => text::failed(lang),
         }
     }
@@ -49,22 +50,18 @@ impl Analysis {
             CheckName::Racks => (text::racks(lang), self.rack_evidence(status, lang)),
             CheckName::CopyTime => (text::copy_time(lang), self.copy_evidence(copied, lang)),
             CheckName::Throttles => (text::throttles(lang), self.throttle_evidence(status, lang)),
-            CheckName::Logs => (
-                text::logs(lang),
-                match status {
-                    CheckStatus::Passed | CheckStatus::Warning => vec![text::logs_are_quiet(lang)],
-                    CheckStatus::NotChecked if self.model.has_server_log => {
-                        vec![text::logs_not_understood(lang)]
-                    }
-                    CheckStatus::NotChecked => vec![text::no_logs(lang)],
-                    CheckStatus::Failed => self.doubts_of(name, lang),
-                },
-            ),
+            CheckName::Logs => (text::logs(lang), self.log_evidence(status, lang)),
+            CheckName::Files => {
+                (text::files(lang), Vec::from_iter(self.alert_of(name).map(|it| it.text.clone())))
+            }
         };
         let needs_rates =
             name == CheckName::CopyTime && copied.has_sizes && copied.lacks_write_rates;
         evidence.extend(needs_rates.then(|| copies::add_write_rates(lang)));
-        let command = self.command_for(name).filter(|_| status == CheckStatus::NotChecked);
+        let command = self.command_for(name).filter(|_| {
+            matches!(status, CheckStatus::NotChecked | CheckStatus::NotKnown)
+                && !self.follows_from_other_check(name, status)
+        });
         Check { name, status, title, evidence, command }
     }
 
@@ -84,8 +81,7 @@ impl Analysis {
             CheckName::Input | CheckName::Replicas => {
                 (!self.model.is_whole()).then(|| tools.describe_topics())
             }
-            CheckName::Quorum => (!self.uses_zookeeper() && self.replaced_voter().is_none())
-                .then(|| tools.describe_quorum()),
+            CheckName::Quorum => (!self.uses_zookeeper()).then(|| tools.describe_quorum()),
             CheckName::DiskSpace if lacks_space => tools.snapshot_with_free_space(),
             CheckName::DiskSpace | CheckName::CopyTime if lacks_sizes => {
                 Some(format!("kafka-log-dirs.sh {SERVER} --describe"))
@@ -97,12 +93,15 @@ impl Analysis {
             CheckName::Throttles if !is_rate_known => describe_brokers,
             CheckName::CopyTime if !copies.lacks_write_rates => None,
             CheckName::CopyTime | CheckName::Throttles => tools.two_snapshots(),
+            CheckName::Files => None,
             CheckName::Racks => {
-                (!self.model.lists_racks).then(|| format!("kafka-broker-api-versions.sh {SERVER}"))
+                let lacks_racks = self.model.racks().is_empty() || !self.without_rack().is_empty();
+                (lacks_racks && !self.model.lists_racks)
+                    .then(|| format!("kafka-broker-api-versions.sh {SERVER}"))
             }
-            CheckName::Logs => {
-                (!self.model.has_server_log).then(|| "tail -n 1000 logs/server.log".to_owned())
-            }
+            CheckName::Logs => (!self.model.has_server_log
+                && !self.model.doubts.iter().any(Doubt::is_logged))
+            .then(|| "tail -n 1000 logs/server.log".to_owned()),
         }
     }
 
@@ -110,21 +109,45 @@ impl Analysis {
         self.simulator.versions.iter().all(|kafka| kafka.uses_zookeeper())
     }
 
+    /// The worst message replaces the doubt about the first fault.
+    fn log_evidence(&self, status: CheckStatus, lang: Lang) -> Vec<String> {
+        let alert = self.alert_of(CheckName::Logs);
+        let mut evidence = Vec::from_iter(alert.map(|alert| match alert.line {
+            Some(line) => {
+                text::with_places(lang, alert.text.trim_end_matches('.'), self.place(line, lang))
+            }
+            None => alert.text.clone(),
+        }));
+        let doubts = self.model.doubts.iter().filter(|doubt| doubt.is_logged());
+        evidence.extend(doubts.map(|doubt| match doubt {
+            Doubt::LoggedFault(_) if self.alerts.current.is_some() => text::fault_not_shown(lang),
+            _ => self.doubt_text(doubt, lang),
+        }));
+        evidence.extend(match status {
+            CheckStatus::Passed => Some(text::logs_are_quiet(lang)),
+            CheckStatus::NotChecked if self.model.has_server_log => {
+                Some(text::logs_not_understood(lang))
+            }
+            CheckStatus::NotChecked => Some(text::no_logs(lang)),
+            CheckStatus::Warning | CheckStatus::NotKnown | CheckStatus::Failed => None,
+        });
+        evidence
+    }
+
     fn rack_evidence(&self, status: CheckStatus, lang: Lang) -> Vec<String> {
-        match status {
-            CheckStatus::Failed => self.failing_findings(CheckName::Racks, lang).collect(),
-            CheckStatus::Warning => self.tolerated_findings(CheckName::Racks, lang).collect(),
+        let mut evidence = self.findings(CheckName::Racks, lang);
+        let without_rack = about(lang, &self.without_rack(), before::without_rack);
+        evidence.extend(match status {
+            _ if !evidence.is_empty() => vec![],
             CheckStatus::Passed if self.asked == Asked::State => vec![text::racks_can_fail(lang)],
             CheckStatus::Passed => vec![text::racks_hold(lang)],
-            CheckStatus::NotChecked if self.model.may_be_stale() => {
-                vec![text::replicas_unknown(lang)]
-            }
-            CheckStatus::NotChecked if !self.model.racks().is_empty() => {
-                Vec::from_iter(about(lang, &self.without_rack(), before::without_rack))
-            }
             CheckStatus::NotChecked if self.model.lists_racks => vec![text::no_racks(lang)],
             CheckStatus::NotChecked => vec![text::racks_unknown(lang)],
-        }
+            _ if self.is_description_doubted() => vec![text::replicas_unknown(lang)],
+            _ if let Some(sentence) = without_rack => vec![sentence],
+            _ => vec![text::controller_racks_unknown(lang), text::partitions_survive_racks(lang)],
+        });
+        evidence
     }
 
     pub(super) fn ephemeral_storage(&self, lang: Lang) -> Vec<String> {
@@ -167,24 +190,36 @@ impl Analysis {
         doubts.map(|doubt| self.doubt_text(doubt, lang)).collect()
     }
 
-    fn failing_findings(&self, check: CheckName, lang: Lang) -> impl Iterator<Item = String> {
-        self.failing_groups(check).take(1).map(move |group| self.finding_text(group, lang))
+    /// The worst finding of a check. A second one follows if it is about the present, or if the check only warns.
+    fn findings(&self, check: CheckName, lang: Lang) -> Vec<String> {
+        let (groups, only_warns) =
+            (self.ranked_groups(check), self.failing_groups(check).next().is_none());
+        let mut sentences =
+            Vec::from_iter(groups.first().map(|group| self.finding_text(group, lang)));
+        if let (Some(first), Some(offline)) = (sentences.first_mut(), self.only_in_sync(lang))
+            && check == CheckName::Replicas
+            && !groups[0].claim.condition.unknowns.is_empty()
+        {
+            *first = format!("{first} {offline}");
+        }
+        let second = groups.iter().skip(1).find(|group| only_warns || group.harm() >= Harm::Outage);
+        sentences.extend(second.map(|group| self.finding_text(group, lang)));
+        sentences
     }
 
-    fn tolerated_findings(&self, check: CheckName, lang: Lang) -> impl Iterator<Item = String> {
-        let mut groups = Vec::from_iter(self.tolerated_groups(check));
-        groups.sort_shared_by_key(|group| Reverse(group.risk()));
-        groups.into_iter().take(2).map(move |group| self.finding_text(group, lang))
+    /// The partitions that have no other in-sync replica than the stopped broker.
+    fn only_in_sync(&self, lang: Lang) -> Option<String> {
+        let id = self.stopped_broker()?;
+        let alone = self.model.partitions().filter(|(_, it)| it.leader.is_some() && it.isr == [id]);
+        let alone = Vec::from_iter(alone.map(|(topic, partition)| (topic, partition.number)));
+        (!alone.is_empty()).then(|| text::only_in_sync(lang, id, self.partition_list(&alone, lang)))
     }
 
     fn input_evidence(&self, status: CheckStatus, lang: Lang) -> Vec<String> {
         let model = &self.model;
-        let mut evidence = Vec::from_iter(
-            model
-                .gap
-                .as_ref()
-                .map(|(line, text)| self.at_line(*line, |line| before::gap(lang, line, text))),
-        );
+        let mut evidence = Vec::from_iter(model.gap.as_ref().map(|(line, text)| {
+            self.at_line(*line, |line| before::gap(lang, line, quoted(text, lang)))
+        }));
         evidence.extend(self.doubts_of(CheckName::Input, lang));
         evidence.extend(shortened(
             &mut model.contradictions.iter().map(|found| self.contradiction(found, lang)),
@@ -236,35 +271,56 @@ impl Analysis {
         evidence.extend(
             self.missing_sources(copied, lang).into_iter().filter(|_| copied.loses_last_copy()),
         );
-        evidence.extend(self.failing_findings(CheckName::Replicas, lang));
+        let groups = self.ranked_groups(CheckName::Replicas);
+        let mut findings = self.findings(CheckName::Replicas, lang);
+        // Findings that stop nothing follow the reasons for the status.
+        let is_minor = groups.first().is_none_or(|group| group.harm() < Harm::NotKnown);
+        let minor = if is_minor { std::mem::take(&mut findings) } else { Vec::new() };
+        evidence.extend(findings);
         evidence.extend(
             copied
                 .invalid_directory
                 .iter()
                 .map(|(id, path)| copies::invalid_directory(lang, id, excerpt(path))),
         );
-        if status == CheckStatus::Warning {
-            evidence.extend(self.tolerated_findings(CheckName::Replicas, lang));
-            evidence.extend(self.unhealthy_brokers(lang));
-        }
         evidence.extend(about(
             lang,
             &Vec::from_iter(copied.cordoned.iter().copied()),
             copies::cordoned,
         ));
         evidence.extend(self.plan_warnings(lang));
-        let has_outage = self.groups(Question::Now).any(|group| group.risk() > Risk::Safe);
-        evidence.extend(match (status, self.asked) {
-            (CheckStatus::Failed, _) => None,
-            (CheckStatus::NotChecked, _) => Some(text::replicas_unknown(lang)),
-            (_, Asked::State) => (!has_outage).then(|| text::partitions_hold(lang)),
-            _ if let Some(id) = self.restarted_controller() => {
-                Some(text::has_no_replicas(lang, id))
-            }
-            (_, Asked::Restart(id) | Asked::Replace(id)) => Some(text::not_needed(lang, id)),
-            (_, Asked::Change) => Some(text::change_holds(lang)),
-        });
+        let unclean = self.unclean_topics();
+        evidence.extend(
+            (!unclean.is_empty()).then(|| text::unclean(lang, first_few(lang, &unclean, SHOWN))),
+        );
+        if self.stops_broker_in_reassignment() {
+            let mut moving =
+                self.groups(Question::Now).filter(|it| it.claim.effect == Effect::Reassigning);
+            let list = moving.next().map(|group| self.partition_list(&group.partitions, lang));
+            evidence.extend(list.map(|list| text::restart_while_reassigning(lang, list)));
+        } else if status == CheckStatus::Warning {
+            evidence.extend(minor.into_iter().chain(self.unhealthy_brokers(lang)));
+        }
+        let is_doubted = self.follows_from_other_check(CheckName::Replicas, status)
+            || self.model.partitions().next().is_none();
+        evidence.extend(is_doubted.then(|| text::replicas_unknown(lang)));
+        evidence.extend(self.what_holds(status, lang));
         evidence
+    }
+
+    /// What the replicas are known to survive, if no finding counts against them.
+    pub(super) fn what_holds(&self, status: CheckStatus, lang: Lang) -> Option<String> {
+        let is_as_described = self.follows_from_other_check(CheckName::Replicas, status);
+        let has_outage = self.groups(Question::Now).any(|group| group.risk() > Risk::Safe);
+        let sentence = match self.asked {
+            _ if !status.passes() && !is_as_described => return None,
+            Asked::State if has_outage => return None,
+            Asked::State => text::partitions_hold(lang),
+            _ if let Some(id) = self.restarted_controller() => text::has_no_replicas(lang, id),
+            Asked::Restart(id) | Asked::Replace(id) => text::not_needed(lang, id),
+            Asked::Change => text::change_holds(lang),
+        };
+        Some(if is_as_described { text::as_described(lang, sentence) } else { sentence })
     }
 
     fn quorum_evidence(&self, status: CheckStatus, lang: Lang) -> Vec<String> {
@@ -272,8 +328,9 @@ impl Analysis {
         let mut evidence = self.doubts_of(CheckName::Quorum, lang);
         evidence
             .extend(error.map(|line| self.at_line(line, |line| before::quorum_failed(lang, line))));
-        if status == CheckStatus::Warning {
-            evidence.extend(self.tolerated_findings(CheckName::Quorum, lang));
+        let mut findings = self.findings(CheckName::Quorum, lang);
+        if status.passes() {
+            evidence.append(&mut findings);
         }
         let only_voter = self
             .stopped_broker()
@@ -283,15 +340,11 @@ impl Analysis {
         let is_single = status == CheckStatus::Warning && quorum.only_voter.is_some();
         let weakness = weakness.or_else(|| is_single.then(|| before::single_controller(lang)));
         let result = match status {
-            CheckStatus::Failed => {
-                self.failing_findings(CheckName::Quorum, lang).next().or_else(|| {
-                    Some(match quorum.restart_risk(&self.model, self.restarted_controller()?) {
-                        Risk::Safe => return None,
-                        Risk::Unknown => text::quorum_not_observed(lang),
-                        Risk::StopsWrites | Risk::LosesData => text::no_majority(lang),
-                    })
-                })
-            }
+            _ if !findings.is_empty() => Some(findings.remove(0)),
+            CheckStatus::Failed => Some(text::no_majority(lang)),
+            CheckStatus::NotKnown if !evidence.is_empty() => None,
+            CheckStatus::NotKnown if quorum.lacks_voters => Some(text::voters_unknown(lang)),
+            CheckStatus::NotKnown => Some(text::quorum_not_observed(lang)),
             _ if let Some(id) = self.replaced_voter() => Some(text::replaced_voter(lang, id)),
             CheckStatus::Warning if !self.is_quorum_observed() => {
                 Some(text::quorum_not_observed(lang))

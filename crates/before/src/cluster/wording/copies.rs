@@ -32,6 +32,9 @@ impl Analysis {
         let down = Vec::from_iter(copies.down.iter().copied());
         let mut sentences = Vec::from_iter(about(lang, &down, text::waits_for));
         sentences.extend(stall(copies, lang));
+        // An unknown rate is the reason why the time is not known.
+        let mut throttle = self.set_throttle(copies, lang);
+        sentences.extend(throttle.take_if(|_| copies.limits.unknown().is_some()));
         if copies.has_sizes {
             let (bytes, count) = (size(copies.bytes()), grouped(copies.arrivals.len() as u64));
             let amount = if copies.is_whole() { text::amount } else { text::least_amount };
@@ -41,7 +44,7 @@ impl Analysis {
                     .unwrap_or_else(|| amount(lang, bytes, count)),
             );
             sentences.extend((copies.copied > 0).then(|| text::copied(lang, size(copies.copied))));
-            sentences.extend(self.set_throttle(copies, lang));
+            sentences.extend(throttle.take());
             sentences.push(limits(copies, lang));
             sentences.extend(suggestion(copies, lang));
             sentences.extend(
@@ -53,7 +56,7 @@ impl Analysis {
         if !copies.without_size.is_empty() {
             sentences
                 .push(text::without_size(lang, self.partition_list(&copies.without_size, lang)));
-            sentences.extend(self.set_throttle(copies, lang).filter(|_| !copies.has_sizes));
+            sentences.extend(throttle);
         }
         if !copies.without_source.is_empty() {
             sentences
@@ -82,7 +85,11 @@ impl Analysis {
 
     /// What the throttles that are set do to a restarted broker.
     pub(super) fn throttle_evidence(&self, status: CheckStatus, lang: Lang) -> Vec<String> {
-        let status = if status == CheckStatus::Warning { CheckStatus::Passed } else { status };
+        let status = match status {
+            CheckStatus::Warning => CheckStatus::Passed,
+            CheckStatus::NotKnown => CheckStatus::NotChecked,
+            other => other,
+        };
         let worst = Vec::from_iter(
             self.throttled_restarts().filter(|(_, copies)| copies.copy_time() == status),
         );
@@ -98,7 +105,7 @@ impl Analysis {
             CheckStatus::Passed | CheckStatus::Warning => {
                 text::rejoins_slowly(lang, ids, rate(copies.write_rate()))
             }
-            CheckStatus::NotChecked => text::may_not_rejoin(lang, ids),
+            CheckStatus::NotChecked | CheckStatus::NotKnown => text::may_not_rejoin(lang, ids),
             CheckStatus::Failed => text::does_not_rejoin(lang, ids),
         };
         let mut sentences =

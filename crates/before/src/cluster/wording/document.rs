@@ -4,7 +4,9 @@ use highwater_answers::{Answer, Block, Item, Line, Piece, Severity, plain};
 use highwater_phrase::{Lang, before as text, checks, cluster as page_text};
 
 use crate::cluster::playground::Topic;
-use crate::cluster::{Analysis, Check, Question, Recommendation, Report, Risk, Section};
+use crate::cluster::{
+    Analysis, Check, NextAction, Question, Recommendation, Report, Risk, Section,
+};
 use crate::medium::{Button, Medium, Page};
 
 /// How many findings or recommendations of a section are shown at first.
@@ -43,6 +45,13 @@ impl Writer<'_> {
             sections.partition(|section| section.question == Question::Change);
         let mut blocks =
             Vec::from_iter(matches!(self.medium, Medium::Terminal { .. }).then(|| self.checks()));
+        // A screen has no room for many commands.
+        if let (Medium::Terminal { .. }, Some(NextAction { command: Some(commands), .. })) =
+            (self.medium, &report.next)
+            && commands.contains('\n')
+        {
+            blocks.push(Block::Verbatim { name: checks::next(lang), text: commands.clone() });
+        }
         blocks.extend(asked.into_iter().chain(others).map(|section| self.section(section)));
         if !report.unknowns.is_empty() {
             let (name, title) = ("Unknowns".to_owned(), text::title_unknowns(lang));
@@ -57,19 +66,8 @@ impl Writer<'_> {
     }
 
     fn checks(&self) -> Block {
-        let line = |check: &Check| {
-            let command =
-                check.command.iter().map(|command| checks::add_output(self.lang, command));
-            let sentences = Vec::from_iter(check.evidence.iter().cloned().chain(command));
-            let line = format!(
-                "[{}] {}: {}",
-                check.status.label(self.lang),
-                check.title,
-                sentences.join(" ")
-            );
-            Item { line: line.into(), ..Item::default() }
-        };
-        Block::Items(self.report.checks.iter().map(line).collect())
+        let item = |check: &Check| Item { line: check.line(self.lang).into(), ..Item::default() };
+        Block::Items(self.report.checks.iter().map(item).collect())
     }
 
     fn section(&self, section: &Section) -> Block {
@@ -227,6 +225,16 @@ impl Writer<'_> {
             blocks.push(Block::Note(Line::text(page_text::add_output(self.lang))));
         }
         blocks
+    }
+}
+
+impl Check {
+    /// The status, the evidence and the command in one line.
+    #[must_use]
+    fn line(&self, lang: Lang) -> String {
+        let command = self.command.iter().map(|command| checks::add_output(lang, command));
+        let sentences = Vec::from_iter(self.evidence.iter().cloned().chain(command));
+        format!("[{}] {}: {}", self.status.label(lang), self.title, sentences.join(" "))
     }
 }
 

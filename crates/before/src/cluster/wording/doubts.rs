@@ -6,7 +6,9 @@ use highwater_kafka_text::snapshot::Absence;
 use highwater_phrase::{Lang, before as text, checks, grouped, snapshot};
 
 use super::lists::{first_few, ranges};
+use super::units::time;
 use crate::cluster::Analysis;
+use crate::objection::quoted;
 
 /// Why a fact is unknown, in a word or two.
 #[must_use]
@@ -23,7 +25,10 @@ pub fn absence_text(why: Absence, lang: Lang) -> String {
 impl Analysis {
     pub(super) fn doubt_text(&self, doubt: &Doubt, lang: Lang) -> String {
         let quoting = |quote: &Quote, sentence: fn(Lang, usize, String) -> String| {
-            self.at_line(quote.line, |line| sentence(lang, line, quote.text.clone()))
+            self.at_line(quote.line, |line| sentence(lang, line, quoted(&quote.text, lang)))
+        };
+        let naming = |quote: &Quote, sentence: fn(Lang, usize) -> String| {
+            self.at_line(quote.line, |line| sentence(lang, line))
         };
         match doubt {
             Doubt::HiddenPartitions(count) => text::hidden_partitions(lang, grouped(*count as u64)),
@@ -32,26 +37,28 @@ impl Analysis {
             }
             Doubt::MissingListener(count) => text::missing_listener(lang, grouped(*count as u64)),
             Doubt::Undescribed(topics) => text::undescribed(lang, first_few(lang, topics, 3)),
-            Doubt::UnknownVoters => text::unknown_voters(lang),
+            Doubt::Selection(quote) => quoting(quote, text::selection),
+            Doubt::OldSnapshot(Some(age)) => text::old_snapshot(lang, time((*age).into(), lang)),
+            Doubt::OldSnapshot(None) => text::snapshot_from_future(lang),
             Doubt::NotReached(ids) => text::not_reached(lang, first_few(lang, &ranges(ids), 8)),
-            Doubt::QuorumConflict(quote) => quoting(quote, text::quorum_conflict),
+            Doubt::QuorumConflict(quote) => naming(quote, text::quorum_conflict),
             Doubt::LoggedFault(quote) => quoting(quote, text::logged_fault),
-            Doubt::LoggedStart(quote) => quoting(quote, |lang, line, words| {
-                checks::quoted(lang, text::logged_start(lang, line), words)
-            }),
-            Doubt::LoggedLeaderChange(quote) => quoting(quote, |lang, line, words| {
-                checks::quoted(lang, text::logged_leader_change(lang, line), words)
-            }),
-            Doubt::LoggedIsr(quote) => quoting(quote, text::logged_isr),
-            Doubt::StopCommand(quote) => quoting(quote, text::stop_command),
-            Doubt::UnknownProgram(quote) => quoting(quote, text::unknown_program),
+            Doubt::LoggedStart(quote) => naming(quote, text::logged_start),
+            Doubt::LoggedLeaderChange(quote) => naming(quote, text::logged_leader_change),
+            Doubt::LoggedIsr(quote) => naming(quote, text::logged_isr),
+            Doubt::UnknownCommand(quote) => quoting(quote, text::unknown_command),
             Doubt::ChangeCommand(quote) => quoting(quote, checks::change_command),
             Doubt::StopNotShown(quote) => quoting(quote, text::stop_not_shown),
             Doubt::Plan(line) => self.at_line(*line, |line| text::misplaced_plan(lang, line)),
             Doubt::NotUnderstood { line, text, count } => {
                 self.at_line(*line, |line| match count - 1 {
-                    0 => text::not_understood(lang, line, text),
-                    more => text::several_not_understood(lang, line, text, grouped(more as u64)),
+                    0 => text::not_understood(lang, line, quoted(text, lang)),
+                    more => text::several_not_understood(
+                        lang,
+                        line,
+                        quoted(text, lang),
+                        grouped(more as u64),
+                    ),
                 })
             }
             Doubt::MayListBrokers(line, ids) => self.at_line(*line, |line| {

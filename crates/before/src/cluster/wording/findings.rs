@@ -34,7 +34,7 @@ impl Analysis {
         let partitions = self.partition_list(&group.partitions, lang);
         let impact = impact(lang, effect, &partitions);
         let is_plan = self.change.as_ref().is_some_and(|change| !change.targets.is_empty());
-        let sentence = match (event(lang, group), stage, effect) {
+        let sentence = match (self.event(lang, group), stage, effect) {
             (None, _, Effect::Unknown) => text::not_simulated(lang, partitions),
             (None, _, Effect::Rejected) => text::rejected(lang, partitions),
             (None, _, Effect::Reassigning) => text::now_reassigning(lang, partitions),
@@ -66,6 +66,17 @@ impl Analysis {
         } else {
             format!("{sentence} {}", text::likewise(lang, others.join(", ")))
         }
+    }
+
+    fn event(&self, lang: Lang, group: &Group) -> Option<String> {
+        if group.claim.effect != Effect::LosesQuorum || group.claim.has_broker_ids {
+            return event(lang, group);
+        }
+        let ids = alternatives(lang, &ranges(&Vec::from_iter(group.brokers.iter().copied())));
+        Some(match self.quorum.voters.is_disjoint(&self.quorum.down) {
+            true => text::on_controller_loss(lang, ids),
+            false => text::on_next_controller_loss(lang, ids),
+        })
     }
 }
 
@@ -151,10 +162,8 @@ fn condition(lang: Lang, condition: &Condition) -> Option<String> {
         false => text::if_clean_shutdown(lang),
     }));
     parts.extend(stale_elr.contains(&true).then(|| text::if_stale_elr(lang)));
-    parts.extend(unknowns.contains(&Unknown::Quorum).then(|| match lagging_voters {
-        true => text::if_voters_lag(lang),
-        false => text::if_combined(lang),
-    }));
+    parts.extend(unknowns.contains(&Unknown::Isr).then(|| text::if_last_in_sync(lang)));
+    parts.extend(lagging_voters.then(|| text::if_voters_lag(lang)));
     let all = parts.into_iter().reduce(|first, second| text::and(lang, first, second));
     let all = all.or_else(|| (!unknowns.is_empty()).then(|| text::if_worst(lang)))?;
     Some(if *or_unclean {

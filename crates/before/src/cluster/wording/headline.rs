@@ -12,127 +12,142 @@ use crate::cluster::versions::is_elr_preview;
 use crate::cluster::{
     Analysis, Broker, BrokerState, Check, CheckName, CheckStatus, Question, Risk, Unknown,
 };
+use crate::ranking::Harm;
 
 impl Analysis {
+    /// The checks are in the order of their harm.
     pub(super) fn headline(&self, checks: &[Check], brokers: &[Broker], lang: Lang) -> Vec<String> {
-        let with = |status| checks.iter().filter(move |check| check.status == status);
-        let passes = with(CheckStatus::Failed).next().is_none();
-        let mut sentences = Vec::from_iter(self.verdict(passes, lang));
+        let worst = checks.iter().map(|check| check.status).max().unwrap_or(CheckStatus::Passed);
+        let has_finding = |check: &&Check| self.harm_of(check.name, check.status) > Harm::NotKnown;
+        let is_reason = |check: &&Check| {
+            has_finding(check)
+                || !check.status.passes()
+                    && !self.follows_from_other_check(check.name, check.status)
+        };
+        let mut sentences = Vec::from_iter(match self.asked {
+            Asked::State => {
+                self.state_verdict(worst, checks.first().filter(has_finding).is_some(), lang)
+            }
+            _ => Some(self.verdict(worst, lang)),
+        });
+        sentences.extend(
+            checks.iter().filter(is_reason).filter_map(|check| check.evidence.first().cloned()),
+        );
         if is_elr_preview(&self.model.release, &self.simulator.versions) {
             sentences.push(text::elr_preview(lang));
-            sentences.extend(
-                self.model
-                    .minimum_at_risk
-                    .as_ref()
-                    .map(|minimum| recommendations::minimum_with_elr(minimum, lang)),
-            );
+            let minimum = self.model.minimum_at_risk.as_ref();
+            sentences
+                .extend(minimum.map(|minimum| recommendations::minimum_with_elr(minimum, lang)));
         }
-        sentences.extend((!self.model.is_whole()).then(|| text::incomplete(lang)));
-        sentences
-            .extend(with(CheckStatus::Failed).filter_map(|check| check.evidence.first().cloned()));
-
-        let unreachable = lists::about(lang, &self.model.unreachable(), text::unreachable);
-        sentences.extend(unreachable.filter(|sentence| !sentences.contains(sentence)));
-
-        let current = self
-            .groups
-            .iter()
-            .filter(|group| group.claim.question != Question::Change && group.risk() > Risk::Safe);
-        let worst =
-            current.min_by_key(|group| (group.claim.question == Question::Racks, group.priority()));
-        let mut unknowns = self.unknowns_of(self.all_failing_groups());
+        let mut others =
+            Vec::from_iter(lists::about(lang, &self.model.unreachable(), text::unreachable));
+        if worst == CheckStatus::NotKnown && !checks.iter().any(|check| has_finding(&check)) {
+            let replicas = checks.iter().find(|check| check.name == CheckName::Replicas);
+            others.extend(replicas.and_then(|check| self.what_holds(check.status, lang)));
+        }
+        let is_said = sentences.first() == Some(&text::state_safe(lang));
+        others.extend(
+            (!is_said && self.restarted_controller().is_none()).then(|| text::for_acks_all(lang)),
+        );
         match self.asked {
-            Asked::State => {
-                let summary = self.state_summary(worst, passes, brokers, lang);
-                let new = Vec::from_iter(
-                    summary
-                        .into_iter()
-                        .filter(|sentence| !sentences.iter().any(|said| said.contains(sentence))),
-                );
-                sentences.extend(new);
-                unknowns = if worst.is_some() || !passes {
-                    self.unknowns_of(self.groups.iter())
-                } else {
-                    self.unknowns()
-                };
-            }
-            _ if !passes => {}
-            Asked::Restart(_) => {}
-            Asked::Replace(_) => {
-                let untouched = self
-                    .tolerated_groups(CheckName::Replicas)
-                    .find(|group| group.risk() > Risk::Safe);
-                sentences.extend(
-                    untouched.map(|group| text::already(lang, self.finding_text(group, lang))),
+            Asked::State => others.extend(self.state_summary(worst, brokers, lang)),
+            Asked::Change if worst.passes() => {
+                others.extend(self.plan_warnings(lang));
+                let current = self.groups.iter().filter(|group| {
+                    ![Question::Change, Question::Now].contains(&group.claim.question)
+                        && group.risk() > Risk::Safe
+                });
+                let current = current.min_by_key(|group| group.priority());
+                others.extend(
+                    current.map(|group| text::already(lang, self.finding_text(group, lang))),
                 );
             }
-            Asked::Change => {
-                sentences.extend(self.plan_warnings(lang));
-                sentences
-                    .extend(worst.map(|group| text::already(lang, self.finding_text(group, lang))));
-            }
+            Asked::Change | Asked::Restart(_) | Asked::Replace(_) => {}
         }
-        if passes {
-            sentences.extend(self.remarks(checks, lang));
-            let unchecked =
-                Vec::from_iter(with(CheckStatus::NotChecked).map(|check| match check.name {
-                    CheckName::CopyTime
-                        if self.copied.copies.has_sizes && self.copied.copies.lacks_write_rates =>
-                    {
-                        checks::time_under_load(lang)
-                    }
-                    _ => check.title.to_lowercase(),
-                }));
-            sentences.extend(
-                (!unchecked.is_empty()).then(|| checks::unchecked(lang, unchecked.join(", "))),
-            );
-            sentences.extend(self.other_topics(lang).filter(|_| self.stopped_broker().is_some()));
+        if worst.passes() {
+            others.extend(self.remarks(checks, lang));
+            others.extend(self.unchecked(checks, lang));
+            others.extend(self.other_topics(lang).filter(|_| self.stopped_broker().is_some()));
         }
-        sentences.extend(self.relevant_unknowns(unknowns, lang));
-        sentences
+        let unknowns = match self.asked {
+            Asked::State if worst < CheckStatus::Warning => self.unknowns(),
+            Asked::State => self.unknowns_of(self.groups.iter()),
+            _ => self.unknowns_of(checks.iter().flat_map(|check| self.failing_groups(check.name))),
+        };
+        others.extend(self.relevant_unknowns(unknowns, lang));
+        others.retain(|sentence| !sentences.iter().any(|said| said.contains(sentence)));
+        [sentences, others].concat()
     }
 
-    fn all_failing_groups(&self) -> impl Iterator<Item = &Group> {
-        [CheckName::Replicas, CheckName::Racks, CheckName::Quorum]
-            .into_iter()
-            .flat_map(|check| self.failing_groups(check))
+    /// The index of the finding that the worst check begins with.
+    pub(super) fn main_finding(&self, checks: &[Check]) -> Option<usize> {
+        let main: &Group = self.ranked_groups(checks.first()?.name).first()?;
+        self.groups
+            .iter()
+            .position(|group| std::ptr::eq(group, main) && group.harm() > Harm::NotKnown)
     }
 
-    fn verdict(&self, passes: bool, lang: Lang) -> Option<String> {
-        let copies = &self.copied.copies;
-        let mut findings = self.all_failing_groups();
-        let is_asked =
-            |group: &Group| self.stopped_broker().is_none_or(|id| group.brokers.contains(&id));
-        let is_harmful = findings.any(|group| group.risk() >= Risk::StopsWrites && is_asked(group))
-            || copies.loses_last_copy()
-            || copies.task != Task::Running
-                && self
-                    .copied
-                    .estimate()
-                    .is_some_and(|copy| [copy.finishes, copy.fits].contains(&Some(false)));
-        Some(match self.asked {
-            Asked::State => return None,
-            Asked::Restart(id) if self.restarted_controller().is_some() => match self
-                .quorum
-                .restart_risk(&self.model, id)
-            {
-                _ if passes => text::can_restart_controller(lang, id),
-                Risk::Safe | Risk::Unknown => text::controller_restart_unknown(lang, id),
-                Risk::StopsWrites | Risk::LosesData => text::do_not_restart_controller(lang, id),
-            },
-            Asked::Restart(id) if passes && !self.model.brokers[&id].is_running() => {
-                text::can_start(lang, id)
-            }
-            Asked::Restart(id) if passes => text::can_restart(lang, id),
-            Asked::Restart(id) if is_harmful => text::do_not_restart(lang, id),
-            Asked::Restart(id) => text::restart_unknown(lang, id),
-            Asked::Replace(id) if passes => checks::can_replace(lang, id),
-            Asked::Replace(id) if is_harmful => checks::do_not_replace(lang, id),
-            Asked::Replace(id) => checks::replace_unknown(lang, id),
-            Asked::Change if passes => text::change_adds_nothing(lang),
-            Asked::Change if is_harmful => checks::do_not_change(lang),
-            Asked::Change => checks::change_unknown(lang),
+    fn verdict(&self, worst: CheckStatus, lang: Lang) -> String {
+        let [yes, unknown, no] = match self.asked {
+            Asked::Restart(id) if self.restarted_controller().is_some() => [
+                text::can_restart_controller(lang, id),
+                text::controller_restart_unknown(lang, id),
+                text::do_not_restart_controller(lang, id),
+            ],
+            Asked::Restart(id) => [
+                match self.model.brokers[&id].is_running() {
+                    true => text::can_restart(lang, id),
+                    false => text::can_start(lang, id),
+                },
+                text::restart_unknown(lang, id),
+                text::do_not_restart(lang, id),
+            ],
+            Asked::Replace(id) => [
+                checks::can_replace(lang, id),
+                checks::replace_unknown(lang, id),
+                checks::do_not_replace(lang, id),
+            ],
+            Asked::Change | Asked::State => [
+                text::change_adds_nothing(lang),
+                checks::change_unknown(lang),
+                checks::do_not_change(lang),
+            ],
+        };
+        match worst {
+            CheckStatus::Failed => no,
+            CheckStatus::NotKnown => unknown,
+            CheckStatus::Passed | CheckStatus::NotChecked | CheckStatus::Warning => yes,
+        }
+    }
+
+    /// Without a question the worst finding is the verdict, unless the user asks what a shutdown does.
+    fn state_verdict(&self, worst: CheckStatus, has_finding: bool, lang: Lang) -> Option<String> {
+        let mut stopped = self.model.ids(|node| node.state == BrokerState::TakenDown);
+        let is_survived = !self.is_description_doubted()
+            && self.groups(Question::Now).all(|group| group.risk() == Risk::Safe);
+        stopped.retain(|_| is_survived);
+        lists::about(lang, &stopped, text::shutdown_survived).or_else(|| match worst {
+            _ if has_finding => None,
+            CheckStatus::NotKnown => Some(text::state_unknown(lang)),
+            _ if self.quorum.only_voter.is_some() => Some(text::brokers_can_fail(lang)),
+            _ => Some(text::state_safe(lang)),
         })
+    }
+
+    fn unchecked(&self, checks: &[Check], lang: Lang) -> Option<String> {
+        let copies = &self.copied.copies;
+        let name = |check: &Check| match check.name {
+            CheckName::CopyTime if copies.has_sizes && copies.lacks_write_rates => {
+                checks::time_under_load(lang)
+            }
+            _ => check.title.to_lowercase(),
+        };
+        let mut names =
+            Vec::from_iter(self.restarted_controller().is_none().then(|| checks::producers(lang)));
+        names.extend(
+            checks.iter().filter(|check| check.status == CheckStatus::NotChecked).map(name),
+        );
+        (!names.is_empty()).then(|| checks::unchecked(lang, names.join(", ")))
     }
 
     /// What an operator has to know although no check fails: ephemeral storage, the time of a copy, a throttle, and a disk that fills.
@@ -153,47 +168,29 @@ impl Analysis {
         sentences
     }
 
-    fn state_summary(
-        &self,
-        worst: Option<&Group>,
-        passes: bool,
-        brokers: &[Broker],
-        lang: Lang,
-    ) -> Vec<String> {
-        let is_single = self.quorum.only_voter.is_some();
-        let mut sentences = Vec::from_iter(match worst {
-            Some(group) => Some(self.finding_text(group, lang)),
-            None if !self.model.is_whole() => Some(text::nothing_in_part(lang)),
-            None if !passes => None,
-            None if is_single => Some(text::brokers_can_fail(lang)),
-            None => Some(text::state_safe(lang)),
-        });
-        let harmful = brokers
-            .iter()
-            .filter(|broker| {
-                broker.state < BrokerState::Down && broker.restart >= Risk::StopsWrites
-            })
-            .count();
-        if worst.is_some_and(|group| {
+    fn state_summary(&self, worst: CheckStatus, brokers: &[Broker], lang: Lang) -> Vec<String> {
+        let is_harmful = |broker: &&Broker| {
+            broker.state < BrokerState::Down && broker.restart >= Risk::StopsWrites
+        };
+        let harmful = brokers.iter().filter(is_harmful).count();
+        let first = self.ranked_groups(CheckName::Replicas).first().copied();
+        let names_some = first.is_some_and(|group| {
             group.claim.question == Question::Restart && group.brokers.len() < harmful
-        }) {
-            sentences.push(text::not_restartable_count(lang, harmful));
-        }
-
+        });
+        let mut sentences =
+            Vec::from_iter(names_some.then(|| text::not_restartable_count(lang, harmful)));
+        let is_single = self.quorum.only_voter.is_some();
         sentences.extend(is_single.then(|| text::single_controller(lang)));
         sentences.extend(self.replaced_voters(lang));
+        let is_safe = worst.passes() && self.groups.iter().all(|group| group.risk() == Risk::Safe);
         sentences.extend(
-            (worst.is_none() && passes && !is_single && self.has_recommendations())
-                .then(|| text::has_advice(lang)),
+            (is_safe && !is_single && self.has_recommendations()).then(|| text::has_advice(lang)),
         );
         sentences
     }
 
     fn relevant_unknowns(&self, mut unknowns: BTreeSet<Unknown>, lang: Lang) -> Vec<String> {
-        let (quorum_error, mut sentences) = (self.model.quorum.error, Vec::new());
-        if unknowns.remove(&Unknown::Quorum) && quorum_error.is_none() && !self.quorum.is_known {
-            sentences.push(text::quorum_assumed(lang));
-        }
+        let mut sentences = Vec::new();
         if unknowns.contains(&Unknown::MinIsr) || unknowns.contains(&Unknown::Unclean) {
             sentences.extend(self.model.differing.iter().map(|(setting, ids)| {
                 let ids = lists::ranges(&Vec::from_iter(ids.iter().copied()));
@@ -203,7 +200,8 @@ impl Analysis {
                 }
             }));
         }
-        unknowns.remove(&Unknown::Partitions);
+        // The checks of the input and the quorum have named these.
+        unknowns.retain(|unknown| ![Unknown::Partitions, Unknown::Quorum].contains(unknown));
         if !unknowns.is_empty() {
             let names: Vec<String> = unknowns
                 .into_iter()

@@ -12,6 +12,7 @@ use super::lists::{about, first_few, ranges};
 use crate::cluster::model::Coverage;
 use crate::cluster::{Analysis, InputSummary};
 use crate::event_kind::EventKind;
+use crate::objection::quoted;
 
 fn in_file(name: &str, text: String) -> String {
     if name.is_empty() { text } else { format!("{name}: {text}") }
@@ -77,9 +78,9 @@ impl Analysis {
             let numbers: Vec<u32> = lines.iter().map(|(_, line)| *line as u32).collect();
             in_file(lines[0].0, text::skipped_noise(lang, first_few(lang, &ranges(&numbers), 6)))
         });
-        let other = other
-            .iter()
-            .map(|it| self.at_line(it.line, |line| text::skipped_line(lang, line, &it.text)));
+        let other = other.iter().map(|it| {
+            self.at_line(it.line, |line| text::skipped_line(lang, line, quoted(&it.text, lang)))
+        });
         let skipped: Vec<String> = noise.chain(other).collect();
         let missing = self.missing(lang);
         lines.extend(
@@ -155,7 +156,7 @@ impl Analysis {
     pub(super) fn assumptions(&self, lang: Lang) -> Vec<String> {
         let releases = super::releases::names(&self.simulator.versions);
         let mut lines = vec![text::assume_basics(lang, releases.join(", "))];
-        lines.extend((!self.quorum.is_known).then(|| text::assume_quorum(lang)));
+        lines.extend((!self.is_quorum_observed()).then(|| text::assume_quorum(lang)));
         lines.extend(self.agreement(lang));
         lines.extend(self.other_topics(lang));
         let changed = self.change.iter().flat_map(|change| &change.instances);

@@ -20,7 +20,7 @@ mod voters;
 use highwater_kafka_text::commands::BOOTSTRAP_SERVER as SERVER;
 use highwater_phrase::{Lang, before as text};
 
-use super::{Analysis, CheckStatus, OpenQuestion, Report, Unknown};
+use super::{Analysis, OpenQuestion, Report, Unknown};
 pub use doubts::absence_text;
 
 impl Analysis {
@@ -40,7 +40,8 @@ impl Analysis {
             headline: sentences.join(" "),
             sentences,
             next: self.next_action(&checks, &sections, &recommendations, lang),
-            passes: checks.iter().all(|check| check.status != CheckStatus::Failed),
+            passes: checks.iter().all(|check| check.status.passes()),
+            main_finding: self.main_finding(&checks),
             generations: self.simulator.generations().iter().map(ToString::to_string).collect(),
             unknowns: self
                 .unknowns()
@@ -81,6 +82,7 @@ impl Analysis {
                 (text::unknown_shutdown(lang), "ls LOG_DIR/.kafka_cleanshutdown".to_owned())
             }
             Unknown::Quorum => (text::unknown_quorum(lang), tools.describe_quorum()),
+            Unknown::Isr => (text::unknown_isr(lang), tools.describe_isr()),
             Unknown::Partitions => (text::unknown_partitions(lang), topics),
         };
         OpenQuestion { unknown, text, command }

@@ -71,6 +71,10 @@ impl Analysis {
         })
     }
 
+    pub(super) fn is_reassigning(&self) -> bool {
+        self.groups.iter().any(|group| group.claim.effect == Effect::Reassigning)
+    }
+
     pub(super) fn has_recommendations(&self) -> bool {
         !self.advice.is_empty()
             || self.model.minimum_at_risk.is_some()
@@ -115,9 +119,8 @@ impl Analysis {
             }
             *plans += 1;
             let name = format!("plan-{plans}.json");
-            let is_busy = self.groups.iter().any(|group| group.claim.effect == Effect::Reassigning);
-            let throttle = self.model.load.recommended_throttle();
-            commands.extend(tools.reassign(&name, throttle, is_busy));
+            let throttle = ("--throttle", self.model.load.recommended_throttle().to_string());
+            commands.extend(tools.reassign(&name, &[throttle], self.is_reassigning()));
             text = format!("{text} {} {about_copy}", text::verify(lang));
             plan = Some(PlanFile { name, json: self.plan_json(&members) });
         }

@@ -100,9 +100,8 @@ impl Analysis {
 
     fn now_section(&self, lang: Lang) -> Section {
         // A reassignment is listed here, and is no fault.
-        let is_reassigning =
-            self.groups(Question::Now).any(|it| it.claim.effect == Effect::Reassigning);
-        let title = if is_reassigning { text::title_state(lang) } else { text::title_now(lang) };
+        let title =
+            if self.is_reassigning() { text::title_state(lang) } else { text::title_now(lang) };
         let mut section = Section::new(Question::Now, title);
         let states = [
             self.unhealthy_brokers(lang),

@@ -65,13 +65,24 @@ impl Tools {
         }
     }
 
+    /// ZooKeeper has the ISR that brokers up to 2.3 don't report. With ELR, a current tool prints who is eligible.
+    pub(super) fn describe_isr(&self) -> String {
+        match self.has_kraft {
+            true => self.describe_topics(),
+            false => "zookeeper-shell.sh localhost:2181 get /brokers/topics/TOPIC/partitions/NUMBER/state".to_owned(),
+        }
+    }
+
     pub(super) fn describe_brokers(&self) -> String {
         format!("{} --describe --entity-type brokers", configs_tool(self.release))
     }
 
+    pub(super) fn snapshot(&self) -> String {
+        format!("highwater snapshot {BOOTSTRAP_SERVER} -o cluster.json")
+    }
+
     pub(super) fn snapshot_with_free_space(&self) -> Option<String> {
-        (self.release >= Release::FIRST_WITH_FREE_SPACE)
-            .then(|| format!("highwater snapshot {BOOTSTRAP_SERVER} -o cluster.json"))
+        (self.release >= Release::FIRST_WITH_FREE_SPACE).then(|| self.snapshot())
     }
 
     pub(super) fn two_snapshots(&self) -> Option<String> {
@@ -84,12 +95,23 @@ impl Tools {
         alter_topic(self.release, topic, setting)
     }
 
-    /// The commands that start and verify a plan. Earlier tools refuse to start one while another is in progress.
-    pub(super) fn reassign(&self, file: &str, throttle: u64, is_busy: bool) -> [String; 2] {
+    /// Whether a plan can start while another is in progress. Earlier tools refuse that.
+    pub(super) fn can_add_plan(&self) -> bool {
+        self.release >= Release::FIRST_WITH_REASSIGN_BY_BROKER
+    }
+
+    /// The commands that start and verify a plan. Each throttle is an option with its rate.
+    pub(super) fn reassign(
+        &self,
+        file: &str,
+        throttles: &[(&str, String)],
+        is_busy: bool,
+    ) -> [String; 2] {
         let tool = reassign_tool(self.release, file);
-        let can_add = self.release >= Release::FIRST_WITH_REASSIGN_BY_BROKER;
-        let additional = if is_busy && can_add { " --additional" } else { "" };
-        [format!("{tool} --throttle {throttle} --execute{additional}"), format!("{tool} --verify")]
+        let options =
+            String::from_iter(throttles.iter().map(|(option, rate)| format!(" {option} {rate}")));
+        let additional = if is_busy && self.can_add_plan() { " --additional" } else { "" };
+        [format!("{tool}{options} --execute{additional}"), format!("{tool} --verify")]
     }
 
     pub(super) fn describe_version(&self) -> String {

@@ -5,6 +5,7 @@ use highwater_phrase::{Lang, files as text};
 
 use super::divergence::{self, Divergence, Epochs};
 use crate::files::view::{Bar, Fill, Kind, Section, Segment, list};
+use crate::ranking::Harm;
 
 const RELATED: [&str; 4] = ["lab-epoch-test", "checkpoint-reading", "epoch-ends", "divergence-200"];
 
@@ -41,7 +42,8 @@ pub(super) fn section(
         let mark = divergence.or(worst.filter(|_| index == leader)).map(|it| it.offset);
         section.bars.push(bar(label, log, window, mark, lang));
         if let Some(divergence) = divergence {
-            section.warn(describe(divergence, label, &labels[leader], lang));
+            let harm = if divergence.is_certain { Harm::Loss } else { Harm::Degraded };
+            section.add(harm, describe(divergence, label, &labels[leader], lang));
         }
         if let Some((_, start @ 1..)) = log.first() {
             section.note(text::starts_late(lang, label, start));

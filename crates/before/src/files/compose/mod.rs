@@ -14,10 +14,11 @@ use highwater_phrase::{Lang, checks, files as text};
 use highwater_protocol::control::configs::DEFAULT_MIN_ISR;
 use highwater_protocol::generation::Release;
 use highwater_protocol::leader::effective_min_isr;
-use highwater_protocol::sorting::{InsertAll, SharedSort};
+use highwater_protocol::sorting::InsertAll;
 
 use crate::files::view::{Error, Kind, NodeCard, Parsed, Section, list};
 use crate::own_cluster::OwnTopic as Topic;
+use crate::ranking::Harm;
 use cluster::{Cluster, DEFAULT_OFFSETS_RF, Node, OFFSETS_RF, ZOOKEEPER};
 use definitions::Definition;
 use values::number;
@@ -69,10 +70,18 @@ pub(crate) fn sections(
         section.assumptions.extend(file.was_flat.then(|| text::was_flat(lang)));
         let cluster = Cluster::read(servers, file, &mut section, lang)?;
         let created = topic::first_created(servers, &clusters, services);
+        let is_created = created.is_some();
         let topic = Topic::read(&cluster, created, &mut section, lang)?;
         definitions.push(definitions::of_cluster(input, &cluster));
         describe(&cluster, &mut section, lang);
-        check(&cluster, &topic, &mut section, lang)?;
+        check_topic(&cluster, &topic, is_created, &mut section, lang);
+        check(&cluster, &mut section, lang)?;
+        // What can't work matters more than what the cluster is.
+        if section.harm >= Harm::Outage {
+            std::mem::swap(&mut section.headline, &mut section.findings[0].text);
+            let shape = section.findings.remove(0).text;
+            section.note(shape);
+        }
         section.scenario =
             cluster.for_playground().scenario(&topic, &mut section.assumptions, lang);
         check_start(&cluster, &mut section, lang);
@@ -81,7 +90,6 @@ pub(crate) fn sections(
             Format::Strimzi | Format::Properties => vec![text::configuration_limits(lang)],
         };
         list_unread(servers, &others, file.has_include, &mut section, lang);
-        section.findings.sort_shared_by_key(|finding| finding.warning);
         Ok(section)
     });
     sections.collect()
@@ -102,11 +110,14 @@ fn check_start(cluster: &Cluster<'_>, section: &mut Section, lang: Lang) {
     if !failing.is_empty() {
         section.headline = text::does_not_start(lang, list(failing, lang));
         section.findings.clear();
-        section.warn(if cluster.uses_zookeeper {
-            text::image_needs_kraft(lang)
-        } else {
-            text::image_needs_all_settings(lang)
-        });
+        section.add(
+            Harm::Outage,
+            if cluster.uses_zookeeper {
+                text::image_needs_kraft(lang)
+            } else {
+                text::image_needs_all_settings(lang)
+            },
+        );
         section.scenario = None;
     }
 }
@@ -136,24 +147,44 @@ fn describe(cluster: &Cluster<'_>, section: &mut Section, lang: Lang) {
     section.nodes = cluster.nodes.iter().map(card).collect();
 }
 
-/// Points out what the settings alone rule out. What a failure does is left to the playground.
-fn check(cluster: &Cluster<'_>, topic: &Topic, section: &mut Section, lang: Lang) -> Parsed<()> {
-    let brokers = cluster.brokers().count() as u32;
-    section.note(text::topic(lang, &topic.name, topic.rf, topic.min_isr, topic.unclean));
-    let rf = topic.rf as usize;
-    match effective_min_isr(topic.min_isr as usize, rf, cluster.kafka) {
-        _ if topic.rf > brokers => section.warn(text::rf_above_brokers(lang, rf, brokers)),
-        min if min > rf => section.warn(text::min_above_rf(lang)),
-        _ if rf == 1 => section.warn(text::one_replica(lang)),
-        min if min == rf => section.warn(text::min_equals_rf(lang)),
-        1 => section.warn(text::min_one(lang)),
-        _ => {}
+/// Points out what the settings of the topic alone rule out. Unless the file creates the topic, they are only defaults.
+fn check_topic(
+    cluster: &Cluster<'_>,
+    topic: &Topic,
+    is_created: bool,
+    section: &mut Section,
+    lang: Lang,
+) {
+    let (brokers, rf) = (cluster.brokers().count(), topic.rf as usize);
+    let settings = match is_created {
+        true => text::topic(lang, &topic.name, rf, topic.min_isr, topic.unclean),
+        false => text::new_topic(lang, rf, topic.min_isr, topic.unclean),
+    };
+    let finding = match effective_min_isr(topic.min_isr as usize, rf, cluster.kafka) {
+        _ if rf > brokers => Some((Harm::Outage, text::rf_above_brokers(lang, rf, brokers))),
+        min if min > rf => Some((Harm::Outage, text::min_above_rf(lang))),
+        _ if rf == 1 => Some((Harm::LossAfterFault, text::one_replica(lang))),
+        min if min == rf => Some((Harm::OutageAfterFault, text::min_equals_rf(lang))),
+        1 => Some((Harm::LossAfterTwoFaults, text::min_one(lang))),
+        _ => None,
+    };
+    match finding {
+        Some((harm, text)) if is_created => section.add(harm, format!("{settings} {text}")),
+        Some((harm, text)) => {
+            section.add(harm.min(Harm::LossAfterTwoFaults), format!("{settings} {text}"))
+        }
+        None => section.note(settings),
     }
     if topic.unclean && !cluster.kafka.supports_unclean_setting() {
         section.warn(highwater_phrase::releases::unclean_ignored(lang, cluster.kafka));
     }
+}
+
+/// Points out what the settings of the nodes alone rule out. What a failure does is left to the playground.
+fn check(cluster: &Cluster<'_>, section: &mut Section, lang: Lang) -> Parsed<()> {
+    let brokers = cluster.brokers().count() as u32;
     if cluster.voters < 3 && brokers > 1 {
-        section.warn(text::small_quorum(lang, cluster.voters));
+        section.add(Harm::OutageAfterFault, text::small_quorum(lang, cluster.voters));
     }
     if cluster.voters >= 3 && cluster.for_playground().has_static_voters {
         section.note(text::static_quorum(lang));
@@ -162,7 +193,7 @@ fn check(cluster: &Cluster<'_>, topic: &Topic, section: &mut Section, lang: Lang
     let shows_voters =
         cluster.nodes.iter().any(|node| node.is_controller || node.service.get(VOTERS).is_some());
     if cluster.voters == 1 && shows_voters && !cluster.uses_zookeeper {
-        section.warn(highwater_phrase::before::single_controller(lang));
+        section.add(Harm::LossAfterFault, highwater_phrase::before::single_controller(lang));
     }
     let ephemeral = Vec::from_iter(cluster.nodes.iter().filter(|node| node.service.is_ephemeral));
     if !ephemeral.is_empty() {
@@ -189,12 +220,12 @@ fn check(cluster: &Cluster<'_>, topic: &Topic, section: &mut Section, lang: Lang
     let is_enforced = cluster.release.is_none_or(Release::enforces_offsets_replication_factor);
     match given.transpose()?.or(default) {
         Some(rf) if rf > brokers && is_enforced => {
-            section.warn(text::offsets_rf_above_brokers(lang, rf));
+            section.add(Harm::Outage, text::offsets_rf_above_brokers(lang, rf));
         }
         Some(rf) if effective_min_isr(inherited, rf as usize, cluster.kafka) > rf as usize => {
-            section.warn(text::offsets_min_above_rf(lang, rf, inherited));
+            section.add(Harm::Outage, text::offsets_min_above_rf(lang, rf, inherited));
         }
-        Some(1) if brokers > 1 => section.warn(text::offsets_rf_one(lang)),
+        Some(1) if brokers > 1 => section.add(Harm::OutageAfterFault, text::offsets_rf_one(lang)),
         _ => {}
     }
     Ok(())

@@ -3,10 +3,11 @@
 use std::ops::RangeInclusive;
 
 use highwater_kafka_text::paste::blocks::compose::Value;
-use highwater_kafka_text::paste::blocks::excerpt;
+use highwater_kafka_text::paste::blocks::quote;
 use highwater_phrase::{Lang, files as text};
 
 use crate::files::view::{Error, Parsed};
+use crate::objection::expectation;
 
 pub(super) fn number(
     value: &Value,
@@ -21,5 +22,5 @@ pub(super) fn number(
 }
 
 pub(super) fn expected(value: &Value, what: String, lang: Lang) -> Error {
-    Error::new(value.line, text::expected(lang, what, excerpt(&value.text)))
+    Error::new(value.line, expectation(what, &quote(&value.text), lang))
 }

@@ -3,9 +3,9 @@
 use highwater_kafka_text::paste::blocks::log::{Message, StrayCause};
 use highwater_phrase::{Lang, logs as text};
 
-/// The messages that share an explanation, from the mildest to the most serious.
+/// The messages that share an explanation, from the mildest to the most serious. `Harm::of_message` uses the order.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-pub(super) enum Subject {
+pub(crate) enum Subject {
     WrongBroker,
     ReassignedLog,
     IsrChanged,
@@ -27,6 +27,10 @@ pub(super) enum Subject {
     NoResponse,
     HeartbeatTimedOut,
     Fenced,
+    StrayLog,
+    MetadataTruncated,
+    OutOfRange,
+    Truncated,
     FatalError,
     MissingListener,
     NoMajority,
@@ -36,10 +40,8 @@ pub(super) enum Subject {
     NotEnoughReplicas,
     AfterAppend,
     LogDirFailed,
-    StrayLog,
-    MetadataTruncated,
-    OutOfRange,
-    Truncated,
+    DiskFull,
+    OutOfMemory,
     ConsumerSawTruncation,
     UncleanElection,
     CommittedLost,
@@ -66,7 +68,9 @@ impl Subject {
             Message::ControlledShutdown { .. } | Message::Stopped { .. } => {
                 Subject::ControlledShutdown
             }
-            Message::LogDirFailed => Subject::LogDirFailed,
+            Message::LogDirFailed | Message::AllLogDirsFailed => Subject::LogDirFailed,
+            Message::DiskFull => Subject::DiskFull,
+            Message::OutOfMemory => Subject::OutOfMemory,
             Message::BecameLeader { .. } => Subject::Election,
             Message::UncleanElection { .. } => Subject::UncleanElection,
             Message::NoLeader => Subject::NoLeader,
@@ -118,11 +122,6 @@ impl Subject {
         })
     }
 
-    /// Whether a planned restart does not explain it. A later snapshot shows that a fault is over, but not that nothing was lost.
-    pub(super) fn needs_attention(self, is_current: bool) -> bool {
-        if is_current { self > Subject::LeaderChanged } else { self >= Subject::OutOfRange }
-    }
-
     /// Whether it is logged for each failed attempt.
     pub(super) fn is_repeated(self) -> bool {
         use Subject as S;
@@ -171,6 +170,8 @@ impl Subject {
             Subject::NotEnoughReplicas => (text::about_not_enough, Some("minimum-in-sync")),
             Subject::AfterAppend => (text::about_after_append, Some("two-errors")),
             Subject::LogDirFailed => (text::about_log_dir, Some("failed-log-dir")),
+            Subject::DiskFull => (text::about_disk_full, Some("full-disk")),
+            Subject::OutOfMemory => (text::about_out_of_memory, Some("frozen-broker")),
             Subject::OutOfRange => (text::about_out_of_range, Some("deleted-unread")),
             Subject::Truncated => (text::about_truncated, Some("uncommitted-tail")),
             Subject::ConsumerSawTruncation => {
@@ -226,6 +227,9 @@ pub(super) fn event(message: &Message, lang: Lang) -> String {
         Message::ControlledShutdown { broker } => text::shutdown(lang, broker),
         Message::Stopped { broker } => text::stopped(lang, broker),
         Message::LogDirFailed => text::log_dir(lang),
+        Message::AllLogDirsFailed => text::all_log_dirs(lang),
+        Message::DiskFull => text::disk_full(lang),
+        Message::OutOfMemory => text::out_of_memory(lang),
         Message::BecameLeader { epoch, offset, .. } => text::became_leader(lang, epoch, offset),
         Message::UncleanElection { .. } => text::unclean(lang),
         Message::NoLeader => text::no_leader(lang),

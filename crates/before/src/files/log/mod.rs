@@ -6,12 +6,15 @@ use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
 
 use highwater_kafka_text::paste::blocks::Quote;
-use highwater_kafka_text::paste::blocks::log::{Entry, Log, Message};
+use highwater_kafka_text::paste::blocks::log::{Entry, Log, Message, Unrecognized};
 use highwater_phrase::{Lang, grouped, logs as text};
 use highwater_protocol::sorting::SharedSort;
 
+use super::Alert;
 use super::view::{Kind, Section};
-use meaning::{Subject, event};
+use crate::ranking::Harm;
+pub(crate) use meaning::Subject;
+use meaning::event;
 
 pub(crate) fn sections(log: &Log, lang: Lang) -> Vec<Section> {
     let entries = log.entries.iter().filter(|it| Subject::of(&it.message).is_some());
@@ -22,7 +25,7 @@ pub(crate) fn sections(log: &Log, lang: Lang) -> Vec<Section> {
     let mut partitions = Vec::from_iter(partitions);
     partitions.sort_shared_by_key(|(name, entries)| {
         (
-            Reverse(worst(entries).map(|(subject, _)| subject)),
+            Reverse(worst(entries).map(|(subject, entry)| (harm(subject, entry), subject))),
             name.is_some_and(|it| it.starts_with('_')),
         )
     });
@@ -51,17 +54,35 @@ pub(crate) fn sections(log: &Log, lang: Lang) -> Vec<Section> {
     }
     let [lines, unrecognized] = [log.lines, log.unrecognized].map(|count| grouped(count as u64));
     sections[0].assumptions.push(text::unrecognized(lang, unrecognized, lines));
-    if let Some((input, quote)) = &log.first_unrecognized {
-        sections[0].note(text::first_unrecognized(lang, quoted(input, quote, lang)));
+    match &log.first_unrecognized {
+        Some(Unrecognized { input, quote, is_error: true })
+            if sections[0].harm < Harm::UnknownError =>
+        {
+            let headline = text::unknown_error(lang, quoted(input, quote, lang));
+            let section = Section::new(Kind::Log, text::source_all(lang), &[], lang);
+            if sections[0].timeline.is_empty() {
+                sections[0].headline = headline;
+            } else {
+                sections.insert(0, Section { headline, ..section });
+            }
+            sections[0].harm = Harm::UnknownError;
+        }
+        Some(Unrecognized { input, quote, .. }) => {
+            sections[0].note(text::first_unrecognized(lang, quoted(input, quote, lang)));
+        }
+        None => {}
     }
     sections[0].background.push(text::no_all_clear(lang));
     sections
 }
 
 fn quoted(input: &str, Quote { line, text }: &Quote, lang: Lang) -> String {
-    format!("{input} {}", highwater_phrase::before::skipped_line(lang, line, text))
-        .trim_start()
-        .to_owned()
+    format!(
+        "{input} {}",
+        highwater_phrase::before::skipped_line(lang, line, crate::objection::quoted(text, lang))
+    )
+    .trim_start()
+    .to_owned()
 }
 
 /// What happened, with the cause of a fatal error and the start that followed it.
@@ -75,15 +96,44 @@ fn describe(entry: &Entry, lang: Lang) -> String {
     sentences.join(" ")
 }
 
+fn harm(subject: Subject, entry: &Entry) -> Harm {
+    Harm::of_message(subject, entry.is_outdated)
+}
+
+/// The entry with its partition.
+fn headline(entry: &Entry, lang: Lang) -> String {
+    let sentence = describe(entry, lang);
+    let sentence = entry.partition.iter().fold(sentence, |text, name| format!("{name}: {text}"));
+    if entry.is_outdated { text::before_snapshot(lang, sentence) } else { sentence }
+}
+
+/// The worst fault that may be newer than the topics, or the worst loss from before the snapshot.
+pub(super) fn alert(log: &Log, is_outdated: bool, lang: Lang) -> Option<Alert> {
+    let faults =
+        log.entries.iter().filter(|it| it.is_outdated == is_outdated && it.message.is_fault());
+    let (subject, entry) = worst(&Vec::from_iter(faults))?;
+    let (harm, line) = (harm(subject, entry), Some(entry.line));
+    (!is_outdated || harm == Harm::Loss).then(|| Alert {
+        harm,
+        text: headline(entry, lang),
+        advice: subject.explain(lang),
+        line,
+    })
+}
+
 /// The most serious entry; of several, the first that has the most details.
 fn worst<'a>(entries: &[&'a Entry]) -> Option<(Subject, &'a Entry)> {
-    let has_details =
-        |entry: &Entry| matches!(entry.message, Message::NotEnoughReplicas { min: Some(_), .. });
+    let has_details = |entry: &Entry| {
+        matches!(
+            entry.message,
+            Message::NotEnoughReplicas { min: Some(_), .. } | Message::AllLogDirsFailed
+        )
+    };
     let all = entries.iter().rev().filter_map(|entry| Some((Subject::of(&entry.message)?, *entry)));
     let is_over =
         |entry: &Entry| entry.exit.as_ref().is_some_and(|exit| exit.started_after.is_some());
     all.max_by_key(|(subject, entry)| {
-        (*subject, !entry.is_outdated, !is_over(entry), has_details(entry))
+        (harm(*subject, entry), *subject, !entry.is_outdated, !is_over(entry), has_details(entry))
     })
 }
 
@@ -105,19 +155,15 @@ fn section(
     for scenario in subjects.iter().filter_map(|subject| subject.scenario()) {
         section.relate(scenario, lang);
     }
-    if let Some((_, entry)) = worst(entries) {
-        let sentence = describe(entry, lang);
-        section.headline = partition.map_or(sentence.clone(), |name| format!("{name}: {sentence}"));
-        if entry.is_outdated {
-            section.headline = text::before_snapshot(lang, &section.headline);
-        }
-    }
     section.timeline = timeline(entries, lang);
     for subject in subjects.into_iter().filter(|subject| explained.insert(*subject)) {
-        match subject.needs_attention(current.contains(&subject)) {
-            false => section.note(subject.explain(lang)),
-            true => section.warn(subject.explain(lang)),
+        match Harm::of_message(subject, !current.contains(&subject)) {
+            Harm::Routine => section.note(subject.explain(lang)),
+            harm => section.add(harm, subject.explain(lang)),
         }
+    }
+    if let Some((subject, entry)) = worst(entries) {
+        (section.harm, section.headline) = (harm(subject, entry), headline(entry, lang));
     }
     section
 }

@@ -2,7 +2,9 @@
 
 mod copy_times;
 mod evidence;
+mod removed_facts;
 mod same_facts;
+mod secrets;
 
 use super::answer::Request;
 use super::case::Case;

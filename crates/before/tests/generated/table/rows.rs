@@ -159,7 +159,8 @@ impl Kind {
             }
             Kind::Directories => vec![cell(FailedDirectory, Same)],
             Kind::Cordoned => vec![cell(Healthy, Same).asking(Question::Reassign)],
-            Kind::Volumes => cell(SmallDestination, SameVerdict)
+            // A declared size gives only an upper bound of the free space.
+            Kind::Volumes => cell(SmallDestination, NoBetter)
                 .asking(Question::Reassign)
                 .in_sources(&[Strimzi], |case, source| {
                     (case.log_dirs, case.sources.disk_size) = (1, source);

@@ -34,6 +34,7 @@ pub enum Problem {
     /// Too many lines are in no known format.
     TooManySkipped,
     Compressed,
+    Empty,
     /// The file became shorter while it was read, as when a log is rotated.
     Truncated,
     /// The message of the operating system.
@@ -80,6 +81,7 @@ impl Problem {
             Problem::TooLarge
             | Problem::TooManySkipped
             | Problem::Compressed
+            | Problem::Empty
             | Problem::Truncated
             | Problem::Unreadable(_) => None,
         }

@@ -3,6 +3,7 @@
 use highwater_input::prefix::{self, Prefixed};
 
 use super::error::{Expected, FileError, Problem};
+use super::quote;
 
 /// A line that is not blank.
 pub(crate) struct Line<'a> {
@@ -39,7 +40,7 @@ impl Line<'_> {
     }
 
     pub(crate) fn expected(&self, what: Expected) -> FileError {
-        Problem::Expected(what, excerpt(self.text)).at(self.number)
+        Problem::Expected(what, quote(self.text)).at(self.number)
     }
 }
 
@@ -51,7 +52,7 @@ pub fn is_name(word: &str) -> bool {
         && !matches!(word, "." | "..")
 }
 
-/// The beginning of a text, on one line, for a message.
+/// A name or a value that Highwater uses, shortened to one line. Any other text of the input goes through [`quote`].
 #[must_use]
 pub fn excerpt(text: &str) -> String {
     let text = text.split_whitespace().take(60).collect::<Vec<_>>().join(" ");

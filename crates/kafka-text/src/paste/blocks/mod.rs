@@ -14,6 +14,7 @@ mod properties;
 mod quote;
 
 use std::borrow::Cow;
+use std::collections::BTreeMap;
 
 use highwater_input::{cleaned, is_noise, strip_markup};
 
@@ -28,7 +29,7 @@ use lines::Line;
 pub(super) use lines::arguments;
 pub use lines::{excerpt, is_name};
 use log::{Summary, Use};
-pub use quote::Quote;
+pub use quote::{Quote, quote};
 
 /// The largest total size of the inputs that contain such files, other than logs.
 pub const MAX_BYTES: usize = 4 << 20;
@@ -55,6 +56,8 @@ pub enum Block<'a> {
     Log(Box<log::Log>),
     Checkpoint(checkpoint::File),
     ConsumerGroup(group::Table),
+    /// The output of `kafka-get-offsets.sh`: the offset of each topic and partition.
+    Offsets(BTreeMap<(String, u32), u64>),
     /// A line that was not recognized, in inputs without topics.
     Skipped {
         input: &'a str,
@@ -81,6 +84,12 @@ pub fn read<'a>(inputs: &[Input<'a>]) -> Vec<Block<'a>> {
     let mut summaries = Vec::new();
     for input in inputs {
         match Summary::of(input) {
+            // A tool that fails leaves an empty file, but so does a search of a healthy log.
+            Ok(Summary { bytes: 0, .. })
+                if !input.name.is_empty() && !input.name.ends_with(".log") =>
+            {
+                return vec![Block::Damaged { input: input.name, error: Problem::Empty.at(0) }];
+            }
             Ok(summary) => summaries.push(summary),
             Err(error) => return vec![Block::Damaged { input: input.name, error }],
         }
@@ -144,6 +153,7 @@ fn read_with<'a>(
             let input = if let [only] = inputs { only.name } else { "" };
             blocks.extend(read.strimzi.files().map(|file| Block::Cluster { input, file }));
         }
+        blocks.extend((!read.offsets.is_empty()).then_some(Block::Offsets(read.offsets)));
         if blocks.len() > count {
             let unread =
                 read.paste.skipped.iter().filter(|it| it.reason != super::SkipReason::Noise);
@@ -159,17 +169,14 @@ fn read_with<'a>(
         return read_with(inputs, summaries, actual);
     }
     if let Err(DescriptionError {
-        wanted: wanted @ (Wanted::DescribedLine | Wanted::Topics),
-        found,
-        ..
+        wanted: wanted @ (Wanted::DescribedLine | Wanted::Topics), ..
     }) = &mut paste
         && !texts.iter().any(|text| has_topic_data(text))
     {
-        *wanted = Wanted::KnownFormat;
         // A log lacks a known message, not a known format.
-        if summaries.iter().any(|it| it.has_log_format) {
-            found.clear();
-        }
+        let has_log = summaries.iter().any(|it| it.has_log_format);
+        let has_unknown_line = *wanted == Wanted::DescribedLine && !has_log;
+        *wanted = if has_unknown_line { Wanted::KnownFormat } else { Wanted::KnownContent };
     }
     // Beside a file, lines that can't be read are only listed, unless they are damaged topics or too many to list.
     let is_description =
@@ -311,5 +318,5 @@ impl<'a> Reader<'a> {
 fn skipped<'a>(input: &'a str, line: &Line<'_>) -> Option<Block<'a>> {
     let is_listed = line.text.contains("ERROR")
         || !(is_noise(line.text) || ["", "---", "EOF"].contains(&line.text));
-    is_listed.then(|| Block::Skipped { input, line: line.number, text: excerpt(line.text) })
+    is_listed.then(|| Block::Skipped { input, line: line.number, text: quote(line.text) })
 }

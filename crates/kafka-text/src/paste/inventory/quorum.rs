@@ -79,7 +79,6 @@ pub struct QuorumState {
     /// Each list of voters in the nodes' settings.
     pub configured_voters: BTreeSet<BTreeSet<u32>>,
     pub typed_voters: Option<BTreeSet<u32>>,
-    pub has_combined_nodes: bool,
     pub controller: Option<u32>,
     /// Whether some broker knows no controller.
     pub lacks_controller: bool,
@@ -150,7 +149,6 @@ impl Inventory {
                     state.typed_voters = Some(ids.clone())
                 }
                 ClusterFact::Voters(ids) => _ = state.configured_voters.insert(ids.clone()),
-                ClusterFact::CombinedNodes => state.has_combined_nodes = true,
                 ClusterFact::Controller(None) => state.lacks_controller = true,
                 ClusterFact::Controller(id) if uses_zookeeper => state.controller = *id,
                 ClusterFact::QuorumFailed => _ = state.error.get_or_insert(entry.line),

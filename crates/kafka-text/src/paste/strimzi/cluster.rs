@@ -86,7 +86,9 @@ impl Resources {
             |node: &Yaml| Vec::from_iter(node.as_vec().into_iter().flatten().filter_map(scalar));
         let (metadata, spec) = (&resource["metadata"], &resource["spec"]);
         let name = excerpt(&scalar(&metadata["name"]).unwrap_or_default());
-        let missing = |field| error(line, &format!("KafkaNodePool {name}"), Wanted::Field(field));
+        let missing = |field| {
+            crate::paste::error_about(line, &format!("KafkaNodePool {name}"), Wanted::Field(field))
+        };
         self.pools.push(Pool {
             cluster: scalar(&metadata["labels"]["strimzi.io/cluster"]).map(|it| excerpt(&it)),
             roles: Some(list(&spec["roles"]))

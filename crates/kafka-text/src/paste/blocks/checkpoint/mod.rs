@@ -96,7 +96,8 @@ impl<'a> Reader<'a> {
         let is_source = !paths.is_empty() || broker.is_some();
         if !paths.is_empty() || is_prompt(line) && line.contains(" cat ") {
             self.source.read_prompt(line);
-            self.source.path = excerpt(line.rsplit(' ').next().unwrap_or(""));
+            let mut arguments = line.split(' ').skip_while(|word| *word != "cat").skip(1);
+            self.source.path = excerpt(arguments.find(|it| !it.starts_with('-')).unwrap_or(""));
             self.paths = paths.into_iter().take(MAX_FILES).collect();
         }
         is_source && !self.beside_topics

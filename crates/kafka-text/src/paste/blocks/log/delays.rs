@@ -40,7 +40,13 @@ impl Delays {
             && !has(&["UNKNOWN_TOPIC"]);
         match message {
             _ if is_fetch_error => self.isr_shrink,
-            Some(Message::FetcherFailed | Message::LogDirFailed) => self.isr_shrink,
+            Some(
+                Message::FetcherFailed
+                | Message::LogDirFailed
+                | Message::AllLogDirsFailed
+                | Message::DiskFull
+                | Message::OutOfMemory,
+            ) => self.isr_shrink,
             Some(
                 Message::FatalError
                 | Message::NoMajority

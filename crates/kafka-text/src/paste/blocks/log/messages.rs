@@ -50,6 +50,10 @@ pub enum Message {
     CoordinatorChanged,
     LogCreated,
     LogDirFailed,
+    /// A broker stops because it has no log directory left.
+    AllLogDirsFailed,
+    DiskFull,
+    OutOfMemory,
     BecameLeader {
         epoch: String,
         offset: String,
@@ -154,7 +158,8 @@ pub enum StrayCause {
 
 impl Message {
     /// Whether it can mean that a replica or a broker has dropped out. Every message does unless it is listed here.
-    pub(crate) fn is_fault(&self) -> bool {
+    #[must_use]
+    pub fn is_fault(&self) -> bool {
         !matches!(
             self,
             Message::IsrExpanded { .. }

@@ -26,6 +26,7 @@ use crate::paste::{Doubt, topics};
 pub use exits::Exit;
 pub use messages::{Message, StrayCause};
 pub(super) use reader::{Reader, Use};
+pub use summary::utc;
 pub(super) use summary::{Context, Summary};
 use zones::ServerStarts;
 pub use zones::Zone;
@@ -39,13 +40,21 @@ pub struct Log {
     pub lines: usize,
     /// How many of them are warnings, errors or lines without a level, and have no known message.
     pub unrecognized: usize,
-    /// The first of those, after the name of its input. The number counts within that input.
-    pub first_unrecognized: Option<(String, Quote)>,
+    /// The first error among those, or else the first of them.
+    pub first_unrecognized: Option<Unrecognized>,
     pub(super) ages: Ages,
     pub(super) context: Context,
     starts: ServerStarts,
     /// What the lines that the reader of topics doesn't get say against an all-clear.
     other_lines: OtherLines,
+}
+
+/// A line without a known message.
+pub struct Unrecognized {
+    pub input: String,
+    /// The number counts within the input.
+    pub quote: Quote,
+    pub is_error: bool,
 }
 
 /// How the logs compare with a snapshot.
@@ -72,8 +81,15 @@ pub struct Entry {
     pub is_outdated: bool,
     /// The details of a fatal error.
     pub exit: Option<Box<Exit>>,
-    /// The line is counted through all inputs.
-    quote: Quote,
+    /// The line, counted through all inputs.
+    pub line: usize,
+}
+
+impl Entry {
+    /// The message is known, so an answer needs none of the line's own words.
+    fn quote(&self) -> Quote {
+        Quote { line: self.line, text: String::new() }
+    }
 }
 
 impl Log {
@@ -95,11 +111,11 @@ impl Log {
             matches!(it.message, Message::TruncatedCommitted { .. } | Message::FetcherFailed)
         };
         for entry in self.entries.iter().filter(is_fault).filter(|it| !it.is_outdated) {
-            self.other_lines.note(Doubt::LoggedFault(entry.quote.clone()));
+            self.other_lines.note(Doubt::LoggedFault(entry.quote()));
         }
         // A later snapshot can't show whether the node still has metadata that the quorum lacks.
         for entry in self.entries.iter().filter(|entry| entry.message.is_quorum_conflict()) {
-            self.other_lines.note(Doubt::QuorumConflict(entry.quote.clone()));
+            self.other_lines.note(Doubt::QuorumConflict(entry.quote()));
         }
         std::mem::take(&mut self.other_lines)
     }

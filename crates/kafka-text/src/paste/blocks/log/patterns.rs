@@ -9,7 +9,6 @@ use regex_lite::Captures;
 use super::pattern::Pattern;
 use super::timestamp::Timestamp;
 use super::{Entry, Message, clients, metadata, servers, starts};
-use crate::paste::blocks::Quote;
 use crate::paste::routine::has_warning;
 
 /// Words of the line, a pattern that must match too, and the message. The first row that matches counts.
@@ -136,7 +135,7 @@ impl Entry {
             Entry {
                 message,
                 partition,
-                quote: Quote::new(line, text),
+                line,
                 time: None,
                 utc: None,
                 exit: None,

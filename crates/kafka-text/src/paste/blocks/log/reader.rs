@@ -9,7 +9,7 @@ use super::exits::Exits;
 use super::remainder::{Kind, Remainder};
 use super::timestamp::Timestamp;
 use super::zones::Zone;
-use super::{Entry, Log, Message, Summary, is_tool_output};
+use super::{Entry, Log, Message, Summary, Unrecognized, is_tool_output};
 use crate::paste::blocks::Quote;
 use crate::paste::blocks::lines::Line;
 use crate::paste::{configs, gaps, harmless, has_topic_data, routine};
@@ -314,9 +314,11 @@ impl<'a> Reader<'a> {
 
     fn count_unrecognized(&mut self, line: &Line<'_>) {
         self.log.unrecognized += 1;
-        self.log
-            .first_unrecognized
-            .get_or_insert_with(|| (self.name.to_owned(), Quote::new(line.number, line.text)));
+        let (first, is_error) = (&mut self.log.first_unrecognized, routine::is_error(line.text));
+        if first.as_ref().is_none_or(|known| is_error && !known.is_error) {
+            let quote = Quote::new(line.number, line.text);
+            *first = Some(Unrecognized { input: self.name.to_owned(), quote, is_error });
+        }
     }
 
     fn continues(&self, event: Event, line: &Line<'_>) -> bool {

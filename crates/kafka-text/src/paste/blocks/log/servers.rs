@@ -70,7 +70,12 @@ pub(super) const ROWS: &[Row] = &[
     ),
     ("has an older epoch", r"Partition {P} has an older epoch", |_| Message::LeaderChanged),
     ("marked as failed", r"Partition {P} marked as failed", |_| Message::FetcherFailed),
+    // The operating system and the JVM
+    ("No space left on device", "", |_| Message::DiskFull),
+    ("There is not enough space on the disk", "", |_| Message::DiskFull),
+    ("java.lang.OutOfMemoryError", "", |_| Message::OutOfMemory),
     // `LogDirFailureChannel`, `ReplicaManager` and `LogManager`
+    ("Shutdown broker because all log dirs", "", |_| Message::AllLogDirsFailed),
     ("Error while ", r"Error while .*? for {P} in (?:log )?dir ", |_| Message::LogDirFailed),
     ("Error while appending", r"records to {P} in dir ", |_| Message::LogDirFailed),
     ("Error while writing to checkpoint file", "", |_| Message::LogDirFailed),
@@ -79,7 +84,6 @@ pub(super) const ROWS: &[Row] = &[
     ("Disk error while ", "", |_| Message::LogDirFailed),
     ("LogDirFailureChannel", "ERROR", |_| Message::LogDirFailed),
     ("Stopping serving replicas in dir", "", |_| Message::LogDirFailed),
-    ("Shutdown broker because all log dirs", "", |_| Message::LogDirFailed),
     // `KafkaServer`, `BrokerServer`, `BrokerLifecycleManager` and `LoggingSignalHandler`
     (
         "ing controlled shutdown",

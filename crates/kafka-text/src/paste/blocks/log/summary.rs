@@ -153,6 +153,8 @@ impl Context {
     }
 }
 
-fn utc(text: &str) -> Option<i64> {
+/// The seconds since 1970 of a time with a zone, such as `2027-01-05T02:30:00Z`.
+#[must_use]
+pub fn utc(text: &str) -> Option<i64> {
     Timestamp::of_line(text)?.utc()
 }
