@@ -81,7 +81,7 @@ test("a rack can be shut down, and no command is offered for a simulated state",
 test("a recommended plan can be downloaded and checked, and faults can be excluded", async (t) => {
   const page = await before(t);
   await page.locator("#example").click();
-  await page.getByText("Defaults, controllers and faults").click();
+  await page.getByText("Defaults, controllers, time and faults").click();
   for (const kind of ["process crash", "power loss", "disk loss"]) await page.getByRole("checkbox", { name: kind }).uncheck();
   await headline(page, /^Restarting broker/);
   await unfold(page);

@@ -39,7 +39,8 @@ pub(super) async fn read(
             .ok_or_else(|| text::too_large(lang, &name, MAX_BYTES >> 20))?;
         let buffer =
             JsFuture::from(file.array_buffer()).await.map_err(|_| text::unreadable(lang, &name))?;
-        attachments.push(Attachment { name, bytes: Uint8Array::new(&buffer) });
+        let (modified, bytes) = (file.last_modified(), Uint8Array::new(&buffer));
+        attachments.push(Attachment { name, modified, bytes });
     }
     Ok(attachments)
 }

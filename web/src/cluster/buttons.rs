@@ -1,7 +1,6 @@
 //! What the buttons of a rendered document do.
 
 use gloo::file::{Blob, ObjectUrl};
-use highwater_before::cluster::PlanFile;
 use highwater_before::medium::Button;
 use highwater_phrase::Lang;
 use wasm_bindgen::JsCast;
@@ -18,12 +17,12 @@ pub(super) fn pressed(event: &MouseEvent, lang: Lang) -> Option<Button> {
     None
 }
 
-/// Starts the download of a plan, which lasts while the result is kept.
-pub(super) fn download(plan: &PlanFile) -> Option<ObjectUrl> {
-    let url = ObjectUrl::from(Blob::new_with_options(plan.json.as_str(), Some("application/json")));
+/// Starts the download of a file, which lasts while the result is kept.
+pub(super) fn download(name: &str, content: &str, media_type: &str) -> Option<ObjectUrl> {
+    let url = ObjectUrl::from(Blob::new_with_options(content, Some(media_type)));
     let link = web_sys::window()?.document()?.create_element("a").ok()?;
     link.set_attribute("href", &url).ok()?;
-    link.set_attribute("download", &plan.name).ok()?;
+    link.set_attribute("download", name).ok()?;
     link.dyn_into::<HtmlElement>().ok()?.click();
     Some(url)
 }

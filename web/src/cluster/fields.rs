@@ -3,11 +3,12 @@
 use highwater_before::cluster::Options;
 use highwater_input::MAX_BYTES;
 use highwater_phrase::{Lang, cluster as text, copies};
+use serde::{Deserialize, Serialize};
 
 use super::messages::{Attachment, Check, InputError};
 
 /// The planned change.
-#[derive(Clone, Copy, PartialEq, Default)]
+#[derive(Clone, Copy, PartialEq, Default, Serialize, Deserialize)]
 pub(super) enum Change {
     #[default]
     None,
@@ -18,7 +19,7 @@ pub(super) enum Change {
 }
 
 /// The form's values as they were typed. An empty one is not specified.
-#[derive(Clone, PartialEq, Default)]
+#[derive(Clone, PartialEq, Default, Serialize, Deserialize)]
 pub(super) struct Fields {
     pub(super) text: String,
     pub(super) attachments: Vec<Attachment>,
@@ -38,6 +39,8 @@ pub(super) struct Fields {
     pub(super) inherited_unclean: String,
     pub(super) controllers: String,
     pub(super) separate_controllers: bool,
+    /// The time with which a snapshot is compared, in place of the clock's.
+    pub(super) now: String,
     pub(super) excluded_faults: Vec<String>,
 }
 
@@ -54,7 +57,7 @@ impl Fields {
             text: text.to_owned(),
             plan: plan.to_owned(),
             minimum: "3".to_owned(),
-            node: "1".to_owned(),
+            node: "101".to_owned(),
             change,
             ..Fields::default()
         }
@@ -71,6 +74,30 @@ impl Fields {
         MAX_BYTES.saturating_sub(self.text.len() + attached)
     }
 
+    /// What the planned change still needs. Until it is given, the answer is about the current state.
+    pub(super) fn missing_value(&self, lang: Lang) -> Option<String> {
+        let (value, request): (_, fn(Lang) -> String) = match self.change {
+            Change::None => return None,
+            Change::Plan => (&self.plan, text::plan_required),
+            Change::Minimum => (&self.minimum, text::minimum_required),
+            Change::Restart | Change::Replace => (&self.node, text::node_required),
+        };
+        specified(value).is_none().then(|| text::until_then(lang, request(lang)))
+    }
+
+    /// Whether the change copies replicas, or a value for that is still entered.
+    pub(super) fn has_rates(&self) -> bool {
+        let values = [&self.write_rates, &self.throttle, &self.bandwidth, &self.free_space];
+        matches!(self.change, Change::Plan | Change::Replace)
+            || values.iter().any(|value| !value.is_empty())
+    }
+
+    /// Adds the files that are not attached yet.
+    pub(super) fn attach(&mut self, mut files: Vec<Attachment>) {
+        files.retain(|file| !self.attachments.iter().any(|old| old.is_same_file(file)));
+        self.attachments.extend(files);
+    }
+
     pub(super) fn request(&self, down: &[u32], lang: Lang) -> Result<Check, InputError> {
         if self.is_empty() {
             return Err(InputError::new("description", text::input_required(lang)));
@@ -78,11 +105,8 @@ impl Fields {
         let mut options = Options::default();
         match self.change {
             Change::None => options.without.clone_from(&self.excluded_faults),
-            Change::Plan => {
-                let missing = || InputError::new("plan", text::plan_required(lang));
-                specified(&self.plan).ok_or_else(missing)?;
-                options.plan = Some(self.plan.clone());
-            }
+            _ if self.missing_value(lang).is_some() => {}
+            Change::Plan => options.plan = Some(self.plan.clone()),
             Change::Minimum => options.set_min_isr = Some(minimum("minimum", &self.minimum, lang)?),
             Change::Restart => options.restart = Some(self.node(lang)?),
             Change::Replace => options.replace = Some(self.node(lang)?),
@@ -99,6 +123,8 @@ impl Fields {
             .transpose()?;
         options.racks.clone_from(&self.racks);
         options.controllers = self.voters(lang)?;
+        let clock = || js_sys::Date::new_0().to_iso_string().into();
+        options.now = Some(specified(&self.now).map_or_else(clock, str::to_owned));
         options.down = down.to_vec();
         Ok(Check { lang, text: self.text.clone(), attachments: self.attachments.clone(), options })
     }

@@ -26,6 +26,8 @@ pub(super) struct FormProps {
     pub(super) invalid: Option<String>,
     /// The options apply only to topics.
     pub(super) has_options: bool,
+    /// A check is not known for lack of a rate or of the free space.
+    pub(super) needs_rates: bool,
     pub(super) can_undo_example: bool,
     pub(super) send: Callback<Message>,
 }
@@ -206,6 +208,17 @@ impl FormProps {
                 } else if fields.change == Change::Restart {
                     { self.input("brokers", checks::node_field(lang), "", &fields.node, |fields, value| fields.node = value) }
                 }
+                if self.needs_rates || fields.has_rates() {
+                    { self.rates() }
+                }
+            </fieldset>
+        }
+    }
+
+    fn rates(&self) -> Html {
+        let FormProps { lang, ref fields, .. } = *self;
+        html! {
+            <>
                 <div class="pair">
                     { self.input("write-rate", copies::write_rate_field(lang), &copies::example(lang, "orders=5MB/s"), &fields.write_rates, |fields, value| fields.write_rates = value) }
                     { self.input("throttle", copies::throttle_field(lang), &copies::example(lang, "50MB/s"), &fields.throttle, |fields, value| fields.throttle = value) }
@@ -213,7 +226,7 @@ impl FormProps {
                     { self.input("free-space", copies::free_space_field(lang), &copies::example(lang, "500GB"), &fields.free_space, |fields, value| fields.free_space = value) }
                 </div>
                 <p class="hint">{ copies::rates_hint(lang) }</p>
-            </fieldset>
+            </>
         }
     }
 
@@ -251,6 +264,7 @@ impl FormProps {
                 if !fields.separate_controllers {
                     { self.input("controllers", text::controllers(lang), "1,2,3", &fields.controllers, |fields, value| fields.controllers = value) }
                 }
+                { self.input("now", text::now(lang), "2027-01-05T09:30:00Z", &fields.now, |fields, value| fields.now = value) }
                 if fields.change == Change::None {
                     <fieldset><legend>{ text::faults(lang) }</legend>{ for EventKind::FAULTS.map(|kind| self.fault(kind)) }</fieldset>
                 }

@@ -17,6 +17,7 @@ pub(super) fn Guide(&GuideProps { lang }: &GuideProps) -> Html {
         <section class="guide">
             <h2>{ text::guide_topics(lang) }</h2>
             { command("kafka-topics.sh --bootstrap-server localhost:9092 --describe") }
+            { command("kafka-metadata-quorum.sh --bootstrap-server localhost:9092 describe --replication") }
             <p>{ text::guide_answers(lang) }</p>
             <p class="hint">{ text::guide_others(lang) }</p>
             <p>{ text::guide_snapshot(lang) }</p>

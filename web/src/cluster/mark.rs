@@ -1,6 +1,6 @@
 //! The marks of brokers, racks and checks.
 
-use highwater_before::cluster::Risk;
+use highwater_before::cluster::{CheckStatus, Risk};
 use highwater_phrase::{Lang, cluster as text};
 use yew::prelude::*;
 
@@ -10,6 +10,8 @@ pub(super) enum Mark {
     Risk(Risk),
     /// A check that warns, or a broker or rack that is out of sync. Losing that broker may do no further harm.
     Warning,
+    /// A check that the answer does not need, and that had no input.
+    NotChecked,
     Down,
     TakenDown,
 }
@@ -22,6 +24,7 @@ impl Mark {
             Mark::Risk(Risk::StopsWrites) => "stops-writes",
             Mark::Risk(Risk::LosesData) => "loses-data",
             Mark::Warning => "warning",
+            Mark::NotChecked => "not-checked",
             Mark::Down => "down",
             Mark::TakenDown => "taken-down",
         }
@@ -34,6 +37,7 @@ impl Mark {
             Mark::Risk(Risk::StopsWrites) => text::risk_outage(lang),
             Mark::Risk(Risk::LosesData) => text::risk_loss(lang),
             Mark::Warning => text::lagging(lang),
+            Mark::NotChecked => CheckStatus::NotChecked.label(lang),
             Mark::Down => text::down(lang),
             Mark::TakenDown => text::taken_down(lang),
         }
@@ -46,6 +50,7 @@ impl Mark {
             Mark::Risk(Risk::StopsWrites) => "M5.5 3.5v9m5-9v9",
             Mark::Risk(Risk::LosesData) => "M4 4l8 8m0-8l-8 8",
             Mark::Warning => "M8 3v6M8 12.5v.1",
+            Mark::NotChecked => "M4 8h8",
             Mark::Down => "M8 3v10M4 9l4 4l4-4",
             Mark::TakenDown => "M8 2v6M4.5 5a5 5 0 1 0 7 0",
         };

@@ -12,9 +12,19 @@ use serde::{Deserialize, Serialize};
 pub struct Attachment {
     /// Its name in errors.
     pub name: String,
+    /// When it was last changed, in milliseconds since 1970.
+    pub modified: f64,
     /// Its content.
     #[serde(with = "serde_wasm_bindgen::preserve")]
     pub bytes: Uint8Array,
+}
+
+impl Attachment {
+    /// Whether both come from the same file. The logs of two brokers can have the same name.
+    pub(super) fn is_same_file(&self, other: &Attachment) -> bool {
+        let identity = |it: &Attachment| (it.name.clone(), it.size(), it.modified.to_bits());
+        identity(self) == identity(other)
+    }
 }
 
 impl Source for Attachment {
@@ -81,13 +91,17 @@ pub struct Answer {
     pub documents: Documents,
 }
 
-/// The text of an answer, as HTML.
+/// The text of an answer.
 #[derive(Default, Serialize, Deserialize)]
 pub struct Documents {
-    /// The sections of the report.
+    /// The sections of the report, as HTML.
     pub report: Option<String>,
-    /// What checkpoints, Compose files and consumer groups say.
+    /// What checkpoints, Compose files and consumer groups say, as HTML.
     pub explanation: Option<String>,
+    /// The address of a scenario that shows the headline's finding.
+    pub run: Option<String>,
+    /// The verdict, the checks and the worst findings, for a ticket or a chat.
+    pub markdown: String,
 }
 
 /// An error in a field of the form.

@@ -1,13 +1,15 @@
 //! The root component: the form's values, the worker and the latest answer. Every edit starts a new check.
 
+mod result;
+
 use std::rc::Rc;
 
 use gloo::file::ObjectUrl;
 use gloo::timers::callback::Timeout;
-use highwater_before::cluster::{Progress, Report};
+use highwater_before::cluster::{CheckName, CheckStatus, Progress, Report};
 use highwater_before::medium::Button;
 use highwater_phrase::playground::Text;
-use highwater_phrase::{Lang, checks, cluster as text};
+use highwater_phrase::{Lang, cluster as text};
 use web_sys::File;
 use yew::html::Scope;
 use yew::prelude::*;
@@ -16,14 +18,14 @@ use super::fields::{Change, Fields};
 use super::form::Form;
 use super::guide::Guide;
 use super::messages::{Documents, InputError, Request, Response};
-use super::picture::Picture;
-use super::{attachments, buttons, verdict};
+use super::{attachments, buttons};
 use crate::components::SiteHeader;
 use crate::worker::Worker;
 use crate::{fetch, page, prefs};
 
 /// How long after the last keystroke a check starts.
 const TYPING_PAUSE_MS: u32 = 300;
+const MARKDOWN_FILE: &str = "answer.md";
 
 pub(super) enum Message {
     Edit(Box<dyn FnOnce(&mut Fields)>),
@@ -42,6 +44,7 @@ pub(super) enum Message {
     /// Simulates that exactly these brokers are shut down.
     SetDown(Vec<u32>),
     Press(Button),
+    DownloadAnswer,
     SwitchLanguage,
     Language(Lang),
     Response(Result<Response, String>),
@@ -87,6 +90,9 @@ pub(super) struct Page {
     sections: Option<AttrValue>,
     /// The HTML of the explanation.
     explanation: Option<AttrValue>,
+    /// The address of a scenario that shows the headline's finding.
+    run: Option<AttrValue>,
+    markdown: AttrValue,
     download: Option<ObjectUrl>,
     moves_to_result: bool,
     is_pasting: bool,
@@ -106,9 +112,10 @@ impl Component for Page {
             "restart" => Change::Restart,
             _ => Change::None,
         };
+        let typed = Fields { text: text.clone(), change, ..Fields::default() };
         let mut page = Page {
             lang,
-            fields: Rc::new(Fields { text: text.clone(), change, ..Fields::default() }),
+            fields: Rc::new(prefs::form().filter(|_| typed.is_empty()).unwrap_or(typed)),
             replaced: None,
             is_example: false,
             down: Vec::new(),
@@ -117,6 +124,8 @@ impl Component for Page {
             report: None,
             sections: None,
             explanation: None,
+            run: None,
+            markdown: AttrValue::default(),
             download: None,
             moves_to_result: false,
             is_pasting: false,
@@ -168,7 +177,10 @@ impl Component for Page {
                 self.end(Status::Invalid(InputError::new("description", reason)))
             }
             Message::Submit => self.submit(),
-            Message::Check if self.fields.is_empty() => self.end(Status::Empty),
+            Message::Check if self.fields.is_empty() => {
+                self.keep_form();
+                self.end(Status::Empty);
+            }
             Message::Check => self.check(),
             Message::Cancel => self.end(Status::Cancelled),
             Message::SetDown(down) => {
@@ -177,6 +189,9 @@ impl Component for Page {
                 self.check();
             }
             Message::Press(button) => self.press(button),
+            Message::DownloadAnswer => {
+                self.download = buttons::download(MARKDOWN_FILE, &self.markdown, "text/markdown");
+            }
             Message::SwitchLanguage => {
                 let other = self.lang.pick(Lang::En, Lang::Ko);
                 prefs::remember_language(other);
@@ -205,6 +220,10 @@ impl Component for Page {
             _ => None,
         };
         let has_options = self.report.is_some() || self.explanation.is_none();
+        let needs_rates = self.report.iter().flat_map(|report| &report.checks).any(|check| {
+            check.status == CheckStatus::NotKnown
+                && matches!(check.name, CheckName::DiskSpace | CheckName::Throttles)
+        });
         let ondrop = send.filter_reform(|event: DragEvent| {
             let files = Some(attachments::listed(event.data_transfer()?.files()))
                 .filter(|files| !files.is_empty())?;
@@ -216,7 +235,7 @@ impl Component for Page {
             <>
                 <SiteHeader {lang} current={Text::NavCluster} on_language={send.reform(|_| Message::SwitchLanguage)} />
                 <main class="cluster" ondragover={|event: DragEvent| event.prevent_default()} ondrop={move |event| _ = ondrop.emit(event)}>
-                    <Form {lang} fields={&self.fields} {invalid} {has_options} can_undo_example={self.replaced.is_some()} {send} />
+                    <Form {lang} fields={&self.fields} {invalid} {has_options} {needs_rates} can_undo_example={self.replaced.is_some()} {send} />
                     <div id="result" onclick={move |event| _ = onclick.emit(event)}>
                         { self.status_line() }
                         if self.report.is_some() || self.explanation.is_some() {
@@ -313,7 +332,7 @@ impl Page {
                 if is_example {
                     fields.text.clear();
                 }
-                fields.attachments.extend(files);
+                fields.attach(files);
             });
             vec![add, Message::Submit]
         });
@@ -324,7 +343,13 @@ impl Page {
         self.check();
     }
 
+    /// Attachments are not kept, and neither is a form that has any, since the rest could pass for the whole input.
+    fn keep_form(&self) {
+        prefs::keep_form(self.fields.attachments.is_empty().then_some(&*self.fields));
+    }
+
     fn check(&mut self) {
+        self.keep_form();
         match self.fields.request(&self.down, self.lang) {
             Ok(check) => {
                 self.enter(Status::Working(None));
@@ -359,6 +384,8 @@ impl Page {
     fn show(&mut self, documents: Documents) {
         self.sections = documents.report.map(AttrValue::from);
         self.explanation = documents.explanation.map(AttrValue::from);
+        self.run = documents.run.map(AttrValue::from);
+        self.markdown = documents.markdown.into();
     }
 
     fn press(&mut self, button: Button) {
@@ -370,61 +397,14 @@ impl Page {
             // The worker no longer has the answer that is on the screen.
             Button::Expand(_) => {}
             Button::DownloadPlan(index) => {
-                self.download = plan(index).and_then(|plan| buttons::download(&plan));
+                self.download = plan(index)
+                    .and_then(|plan| buttons::download(&plan.name, &plan.json, "application/json"));
             }
             Button::CheckPlan(index) => {
                 if let Some(plan) = plan(index) {
                     self.edit(|fields| (fields.change, fields.plan) = (Change::Plan, plan.json));
                 }
             }
-        }
-    }
-
-    fn answer(&self) -> Html {
-        let (lang, is_restart) = (self.lang, self.fields.change == Change::Restart);
-        // `highwater_answers::html` has escaped every text.
-        let document = |html: &Option<AttrValue>| html.clone().map(Html::from_html_unchecked);
-        html! {
-            <div id="answer" aria-busy={self.is_busy().to_string()}>
-                if let Some(report) = &self.report {
-                    <div class="overview">
-                        { verdict::view(report, lang) }
-                        if !report.brokers.is_empty() {
-                            <Picture key={is_restart.to_string()} {lang} {report} {is_restart} down={self.down.clone()} set_down={self.send.reform(Message::SetDown)} />
-                        }
-                    </div>
-                    <p class="hint" data-testid="read">{ report.input.lines.join(" ") }</p>
-                    <details id="findings">
-                        <summary>{ checks::details(lang, report.recommendations.len()) }</summary>
-                        <div>{ for document(&self.sections) }</div>
-                    </details>
-                }
-                if let Some(explanation) = document(&self.explanation) {
-                    <div class="explain" data-testid="explanation">{ explanation }</div>
-                }
-            </div>
-        }
-    }
-
-    fn status_line(&self) -> Html {
-        let lang = self.lang;
-        let (class, message, progress) = match &self.status {
-            Status::Empty => ("out-of-sight", String::new(), None),
-            Status::Done => ("out-of-sight", text::done(lang), None),
-            Status::Waiting { .. } => ("working", text::working(lang), None),
-            Status::Working(progress) => ("working", text::working(lang), *progress),
-            Status::Cancelled => ("notice", text::cancelled(lang), None),
-            Status::Invalid(error) => ("error", error.message.clone(), None),
-            Status::Failed(reason) => ("error", text::failed(lang, reason), None),
-        };
-        html! {
-            <div {class}>
-                <span id="said" role="status">{ message }</span>
-                if self.is_busy() {
-                    <progress aria-labelledby="said" max={progress.map(|it| it.total.to_string())} value={progress.map(|it| it.done.to_string())} />
-                    <button type="button" onclick={self.send.reform(|_| Message::Cancel)}>{ text::cancel(lang) }</button>
-                }
-            </div>
         }
     }
 }

@@ -92,13 +92,14 @@ impl PictureProps {
         let name = rack.map(|rack| &rack.name);
         let brokers: Vec<&Broker> =
             self.report.brokers.iter().filter(|broker| broker.rack.as_ref() == name).collect();
-        let running: Vec<u32> = brokers
+        let mut running: Vec<u32> = brokers
             .iter()
             .filter(|broker| broker.state != BrokerState::Down)
             .map(|broker| broker.id)
             .collect();
         let is_healthy = brokers.iter().all(|broker| broker.state == BrokerState::Up);
         let disabled = running.is_empty();
+        running.extend(rack.iter().flat_map(|rack| &rack.controllers));
         let (pressed, onclick) = self.toggle(running);
         (!brokers.is_empty()).then(|| html! {
             <div class="rack">

@@ -1,12 +1,13 @@
 //! The top of a report: the headline, the next action, and one row for each check.
 
 use highwater_before::cluster::{Check, CheckStatus, Report, Risk};
-use highwater_phrase::{Lang, checks as text};
+use highwater_phrase::{Lang, checks as text, cluster};
 use yew::prelude::*;
 
 use super::mark::Mark;
 
-pub(super) fn view(report: &Report, lang: Lang) -> Html {
+/// `run` is the address of a scenario that shows the headline's finding.
+pub(super) fn view(report: &Report, run: Option<AttrValue>, lang: Lang) -> Html {
     let (answer, reasons) = report.sentences.split_at(report.sentences.len().min(1));
     let worst = report.worst_status();
     let mark = mark_of(worst.unwrap_or(CheckStatus::Passed));
@@ -15,6 +16,9 @@ pub(super) fn view(report: &Report, lang: Lang) -> Html {
             <h2 class={classes!("headline", mark.class())} aria-live="polite">
                 { mark.symbol() }{ answer.concat() }<span>{ " " }{ reasons.join(" ") }</span>
             </h2>
+            if let Some(href) = run {
+                <p class="next"><a {href} target="_blank" rel="noopener">{ cluster::open_main_finding(lang) }</a></p>
+            }
             if let Some(next) = &report.next {
                 <p class="next"><b>{ text::next(lang) }{ ": " }</b>{ &next.text }</p>
                 { for next.command.iter().map(|command| super::guide::command(command, lang)) }
@@ -27,7 +31,8 @@ pub(super) fn view(report: &Report, lang: Lang) -> Html {
 fn mark_of(status: CheckStatus) -> Mark {
     match status {
         CheckStatus::Passed => Mark::Risk(Risk::Safe),
-        CheckStatus::NotChecked => Mark::Risk(Risk::Unknown),
+        CheckStatus::NotChecked => Mark::NotChecked,
+        CheckStatus::NotKnown => Mark::Risk(Risk::Unknown),
         CheckStatus::Warning => Mark::Warning,
         CheckStatus::Failed => Mark::Risk(Risk::LosesData),
     }

@@ -4,6 +4,7 @@ use highwater_answers::html;
 use highwater_before::cluster::{Analysis, Options, Progress, Report};
 use highwater_before::files::{Explanation, Input};
 use highwater_before::inputs::{self, AnalysisError, Checked};
+use highwater_before::markdown;
 use highwater_before::medium::{Medium, Page};
 use highwater_phrase::{Lang, cluster as text, files, pack};
 use highwater_protocol::node_ids::NodeIds;
@@ -104,7 +105,12 @@ impl Latest {
             self.explanation.as_ref().map(|it| it.document(Medium::Page(&page), lang));
         let [report, explanation] =
             [report, explanation].map(|it| it.map(|it| html::render(&it, &NodeIds::default())));
-        Documents { report, explanation }
+        let run = self.topics.as_ref().and_then(|(analysis, report)| {
+            Some(playground_href(&analysis.scenario(report.main_finding?, lang)?, lang))
+        });
+        let verdict = self.topics.as_ref().map(|(_, report)| report);
+        let markdown = markdown::write(verdict, self.explanation.as_ref(), lang);
+        Documents { report, explanation, run, markdown }
     }
 }
 
@@ -119,7 +125,7 @@ fn check(request: Check, notify: &mut dyn FnMut(Progress)) -> Result<Latest, Inp
         Checked::Files(_)
             if options.plan.is_some()
                 || options.set_min_isr.is_some()
-                || options.replace.is_some() =>
+                || options.restart.or(options.replace).is_some() =>
         {
             return Err(InputError::new("description", files::needs_topics(lang)));
         }
