@@ -23,7 +23,9 @@ for (const release of RELEASES) {
     assert.ok(addresses.length >= (release === "d00cf315" ? 71 : 101));
     assert.deepEqual(addresses.filter((address) => !existsSync(join(DIST, address))), []);
   });
+}
 
+for (const release of [...RELEASES, "ede79da1"]) {
   test(`links of ${release} open at their position`, async (t) => {
     const links = released(release, "links.txt").split("\n").filter((_, row) => row % 8 === 1);
     assert.ok(links.length >= 7);
@@ -31,6 +33,10 @@ for (const release of RELEASES) {
       const { page, close } = await open(t, { hash, lang: "en" });
       assert.equal(await position(page), Number(/at=(\d+)/.exec(hash)[1]), hash);
       assert.ok(await page.getByTestId("notice").isHidden(), hash);
+      if (hash.includes("before-cluster=")) {
+        const [before, now] = await Promise.all(["before-heading", "heading"].map((id) => page.getByTestId(id).innerText()));
+        assert.notEqual(before.replace(/^Before/, ""), now.replace(/^Now/, ""), hash);
+      }
       await close();
     }
   });

@@ -9,7 +9,7 @@ use std::rc::Rc;
 
 use expect_test::expect_file;
 use highwater_scenario::branches::Deed;
-use highwater_scenario::link::{Link, RunLink};
+use highwater_scenario::link::{Link, RunLink, compression};
 use highwater_scenario::model::Scenario;
 use highwater_scenario::{
     Held, Overrides, ScriptEnd, Settings, Timeline, failures, library, parse,
@@ -18,6 +18,9 @@ use rayon::prelude::*;
 use serde_json::Value;
 
 const RELEASES: [&str; 5] = ["fdaeafd", "588ab220", "06841c04", "e6668579", "d00cf315"];
+
+/// This release pins only stored data.
+const STORED_DATA: &str = "ede79da1";
 
 /// The programs of these releases call what are now deprecated adapters, so their runs and links go through those.
 const WITH_ADAPTERS: [&str; 2] = ["fdaeafd", "588ab220"];
@@ -73,13 +76,13 @@ fn built_in(slug: &str) -> Option<String> {
 }
 
 /// What differs from each release, below its name.
-fn by_release(changes: fn(&str) -> String) -> String {
-    RELEASES.into_par_iter().map(|release| format!("# {release}\n{}", changes(release))).collect()
+fn by_release(releases: &[&str], changes: fn(&str) -> String) -> String {
+    releases.par_iter().map(|release| format!("# {release}\n{}", changes(release))).collect()
 }
 
 #[test]
 fn released_texts_and_todays_library_play_the_released_runs() {
-    expect_file!["../../../compat/corrected.txt"].assert_eq(&by_release(changed_runs));
+    expect_file!["../../../compat/corrected.txt"].assert_eq(&by_release(&RELEASES, changed_runs));
 }
 
 fn changed_runs(release: &str) -> String {
@@ -107,7 +110,9 @@ fn changed_runs(release: &str) -> String {
 
 #[test]
 fn released_links_open_the_same_moment() {
-    expect_file!["../../../compat/corrected-links.txt"].assert_eq(&by_release(changed_links));
+    let releases = [&RELEASES[..], &[STORED_DATA]].concat();
+    expect_file!["../../../compat/corrected-links.txt"]
+        .assert_eq(&by_release(&releases, changed_links));
 }
 
 fn changed_links(release: &str) -> String {
@@ -121,8 +126,11 @@ fn changed_links(release: &str) -> String {
         let moment = run.state_at(link.at).events_digest();
         let mut found = format!("{:016x} {moment:016x}", run.fingerprint());
         if let Some(settings) = link.before {
-            let before =
-                Timeline::run(Rc::new(Scenario::clone(run.model())), settings).expect(address);
+            let scenario = match &link.before_cluster {
+                Some(cluster) => cluster.in_failure_of(run.model()),
+                None => Scenario::clone(run.model()),
+            };
+            let before = Timeline::run(Rc::new(scenario), settings).expect(address);
             found += &format!(" {:016x}", before.fingerprint());
         }
         found.extend(link.shown.map(|site| format!(" {}", site.name())));
@@ -132,6 +140,25 @@ fn changed_links(release: &str) -> String {
         }
     }
     changed
+}
+
+/// A fingerprint covers the events, but not every statement: two sizes of a load can give the same events.
+#[test]
+fn stored_links_keep_every_statement_of_both_clusters() {
+    let mut with_cluster = 0;
+    for row in rows(STORED_DATA, "links.txt") {
+        let address = row.split(' ').next().expect(&row);
+        let mut link = Link::read(address);
+        let text = link.text.clone().expect(address);
+        let run = link.play(Rc::new(Scenario::parse(&text).expect(address))).expect(address);
+        // The page writes a user's waits in milliseconds.
+        assert_eq!(run.model().to_string(), text.replace("000ms\n", "s\n"), "{address}");
+        let stored = address.split('&').find_map(|part| part.strip_prefix("before-cluster="));
+        let stored = stored.map(|value| compression::expand(value).expect(address));
+        with_cluster += usize::from(stored.is_some());
+        assert_eq!(link.before_cluster.map(|cluster| cluster.to_string()), stored, "{address}");
+    }
+    assert_eq!(with_cluster, 22);
 }
 
 fn collect_keys(value: &Value, path: &str, keys: &mut BTreeSet<String>) {
