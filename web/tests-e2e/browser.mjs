@@ -48,10 +48,13 @@ export const DETAILED = { defaults: { hash: "two-crashes", query: { view: "detai
 /** Matches once the playground has replaced its poster. */
 export const STARTED = "#app:not(:has(.boot, .loading)) > *";
 
+/** The environment of every browser. It hides the machine's fonts. */
+export const BROWSER_ENV = { ...process.env, FONTCONFIG_FILE: fileURLToPath(new URL("fonts.conf", import.meta.url)) };
+
 /** Starts Chromium: the one in $CHROME, else the one Debian installs. */
 export function launch() {
   const executablePath = process.env.CHROME || ["/usr/bin/chromium-headless-shell", "/usr/bin/chromium"].find(existsSync);
-  return chromium.launch({ executablePath, args: CHROMIUM_FLAGS });
+  return chromium.launch({ executablePath, args: CHROMIUM_FLAGS, env: BROWSER_ENV });
 }
 
 /** The files of a group run in one process, where they share the browser, and the server and pages for equal options. */

@@ -9,8 +9,11 @@ import { tmpdir } from "node:os";
 import { delimiter, join } from "node:path";
 import { createInterface } from "node:readline";
 import { setTimeout as delay } from "node:timers/promises";
+import { fileURLToPath } from "node:url";
 
 import puppeteer from "puppeteer-core";
+
+import { BROWSER_ENV } from "./browser.mjs";
 
 const TIMEOUT_MS = 60_000;
 const WINDOW = { width: 1366, height: 900 };
@@ -88,7 +91,7 @@ async function poll(what, read) {
 /** Keeps a browser's files in `home`, and keeps it from starting a session bus, which would outlive it. */
 function environment(home) {
   const folders = ["HOME", "TMPDIR", "XDG_CACHE_HOME", "XDG_CONFIG_HOME", "XDG_DATA_HOME"].map((name) => [name, home]);
-  return { ...process.env, ...Object.fromEntries(folders), DBUS_SESSION_BUS_ADDRESS: "disabled:", NO_AT_BRIDGE: "1" };
+  return { ...BROWSER_ENV, ...Object.fromEntries(folders), DBUS_SESSION_BUS_ADDRESS: "disabled:", NO_AT_BRIDGE: "1" };
 }
 
 /** Returns a function that stops a detached child's process group. A shell does that at the end of its input, so also if Node is killed. */
@@ -109,8 +112,13 @@ async function startFirefox(home, cleanups) {
     env: environment(home),
     defaultViewport: WINDOW,
     timeout: TIMEOUT_MS,
-    // Keeps Firefox's own services off the network.
-    extraPrefsFirefox: { "network.dns.disabled": true, "network.proxy.type": 0 },
+    extraPrefsFirefox: {
+      // Keeps Firefox's own services off the network.
+      "network.dns.disabled": true,
+      "network.proxy.type": 0,
+      // Pages can otherwise read only the system's folders of fonts.
+      "security.sandbox.content.read_path_whitelist": fileURLToPath(new URL("../node_modules/", import.meta.url)),
+    },
   });
   // If Firefox has crashed, it can't be asked to close.
   cleanups.push(stopperFor(browser.process()), () => browser.close().catch(() => {}));

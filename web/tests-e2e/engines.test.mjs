@@ -87,6 +87,16 @@ for (const { name, skip, launch } of ENGINES) {
       await page.waitFor(has, "#answer h2");
     });
 
+    await t.test(`${name}: text has the fonts of fonts.conf`, { skip: process.platform !== "linux" }, async () => {
+      const width = await page.evaluate(() => {
+        const context = document.createElement("canvas").getContext("2d");
+        context.font = `100px ${getComputedStyle(document.body).fontFamily}`;
+        return context.measureText("가0").width;
+      });
+      // In Noto Sans KR, a syllable is 0.92 em wide and a digit 0.555 em.
+      assert.ok(Math.abs(width - 147.5) < 1, `${width} px`);
+    });
+
     assert.deepEqual(page.errors, []);
   });
 }

@@ -2,6 +2,7 @@
 // runs off the side, and nothing is cut.
 
 import assert from "node:assert/strict";
+import { readFileSync } from "node:fs";
 import { test } from "node:test";
 
 import { DETAILED, STARTED, useBrowser } from "./browser.mjs";
@@ -46,6 +47,28 @@ async function enlarge(page, share) {
   assert.equal(size, `${16 * share}px`, "the browser has taken the size over");
 }
 
+/** Gives every page Roboto, which Android has. The pages prefer it to the fonts of `fonts.conf`. */
+function addRoboto(page) {
+  const file = (weight) => new URL(`../node_modules/@fontsource/roboto/files/roboto-latin-${weight}-normal.woff2`, import.meta.url);
+  const faces = ["400", "500", "700"].map((weight) => [weight, readFileSync(file(weight), "base64")]);
+  return page.addInitScript((faces) => {
+    for (const [weight, data] of faces) {
+      document.fonts.add(new FontFace("Roboto", Uint8Array.from(atob(data), (byte) => byte.charCodeAt(0)), { weight }));
+    }
+  }, faces);
+}
+
+/** The fonts in which the browser has drawn the clock. */
+async function fontsOfClock(page) {
+  const devtools = await page.context().newCDPSession(page);
+  await devtools.send("DOM.enable");
+  await devtools.send("CSS.enable");
+  const { root } = await devtools.send("DOM.getDocument");
+  const { nodeId } = await devtools.send("DOM.querySelector", { nodeId: root.nodeId, selector: "[data-testid=clock]" });
+  const { fonts } = await devtools.send("CSS.getPlatformFontsForNode", { nodeId });
+  return fonts.map((font) => font.familyName);
+}
+
 /** The smallest and the largest texts of the picture, in pixels on the screen. */
 const letters = (page) =>
   page.evaluate(() => {
@@ -58,16 +81,23 @@ const letters = (page) =>
 const RUNS = ["kip101-loss?gen=hw", "hw-round-trip", "placement-3x3", "elr-membership?gen=elr"];
 
 const ROOMS = [
-  [320, 1, "ko"],
-  [320, 1, "en"],
-  [640, 2, "ko"],
-  [640, 2, "en"],
-  [1280, 2, "en"],
+  [320, 1, "ko", "Noto Sans Korean"],
+  [320, 1, "en", "Noto Sans Korean"],
+  [640, 2, "ko", "Noto Sans Korean"],
+  [640, 2, "en", "Noto Sans Korean"],
+  [1280, 2, "en", "Noto Sans Korean"],
+  [320, 1, "en", "Roboto"],
+  [640, 2, "ko", "Roboto"],
+  [640, 2, "en", "Roboto"],
+  [1280, 2, "en", "Roboto"],
 ];
 
-for (const [width, share, lang] of ROOMS) {
-  test(`at ${width} px with letters of ${share * 100} % in ${lang} nothing is cut`, async (t) => {
-    const prepare = (page) => enlarge(page, share);
+for (const [width, share, lang, font] of ROOMS) {
+  test(`at ${width} px with letters of ${share * 100} % in ${lang} and ${font} nothing is cut`, async (t) => {
+    const prepare = async (page) => {
+      await enlarge(page, share);
+      if (font === "Roboto") await addRoboto(page);
+    };
     const { page } = await open(t, { width, height: 800, path: "icon.svg", started: false, prepare });
     const blank = page.url();
     for (const hash of RUNS) {
@@ -85,5 +115,7 @@ for (const [width, share, lang] of ROOMS) {
       await page.locator(".menu").waitFor();
       assert.deepEqual(await page.evaluate(sticking), [], `${hash}, with a menu`);
     }
+    // Other systems have no fontconfig, and the pages prefer their own fonts.
+    if (process.platform === "linux") assert.match(String(await fontsOfClock(page)), new RegExp(font));
   });
 }

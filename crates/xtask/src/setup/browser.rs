@@ -1,4 +1,4 @@
-//! Chromium and a font with Korean letters; on request, Firefox and WebKitGTK.
+//! Chromium and, on request, Firefox and WebKitGTK. Their fonts are npm packages, listed in `web/tests-e2e/fonts.conf`.
 //!
 //! On Debian and its relatives they are installed by apt-get when this person may do so; anywhere
 //! else it is said what to install. A browser is never downloaded from anywhere but the package
@@ -20,8 +20,6 @@ const HEADLESS_SHELL: &str = "chromium-headless-shell";
 const CHROME_NAMES: &[&str] =
     &[HEADLESS_SHELL, "chromium", "chromium-browser", "google-chrome", "google-chrome-stable"];
 
-const FONT_PACKAGE: &str = "fonts-noto-cjk";
-
 /// A browser that tests can drive.
 pub(crate) struct Browser {
     pub(crate) chrome: PathBuf,
@@ -32,21 +30,14 @@ pub(super) fn ensure(programs: &Programs) -> Result<Browser, Failure> {
     let named = named_browser("CHROME")?;
     let find =
         || named.clone().or_else(|| CHROME_NAMES.iter().find_map(|name| programs.find(name)));
-    let mut packages = Vec::new();
-    if let Some(distribution) = Distribution::current() {
-        let package = distribution.chrome_package();
-        if find().is_none() || named.is_none() && package == HEADLESS_SHELL {
-            packages.push(package);
-        }
-        packages.push(FONT_PACKAGE);
-        packages.retain(|package| !has_package(programs, package));
-    }
-    if !packages.is_empty()
-        && let Err(failure) = apt_install(programs, &packages)
+    if let Some(package) = Distribution::current().map(Distribution::chrome_package)
+        && (find().is_none() || named.is_none() && package == HEADLESS_SHELL)
+        && !has_package(programs, package)
+        && let Err(failure) = apt_install(programs, &[package])
     {
-        // The tests also run in another Chromium, and without the font.
+        // The tests also run in another Chromium.
         find().ok_or(failure)?;
-        progress::note(&format!("going on without {}", packages.join(" and ")));
+        progress::note(&format!("going on without {package}"));
     }
     let chrome = find().ok_or_else(|| {
         Failure::new("the browser tests need Chromium or Chrome: install it, or name it in $CHROME")
