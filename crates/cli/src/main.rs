@@ -17,6 +17,7 @@ mod outcome;
 mod output;
 mod progress;
 mod run;
+mod save;
 mod snapshot;
 mod source;
 mod stress;

@@ -1,4 +1,4 @@
-//! The one place that writes: what a subcommand came to, and how far a long one has come.
+//! The one place that writes to the terminal: what a subcommand came to, and how far a long one has come.
 //!
 //! Whoever closes a pipe has read enough, and there is nobody left to tell. Anything else that keeps
 //! the output from being written is a failure of the command. Characters that a terminal would obey
@@ -16,11 +16,14 @@ use crate::outcome::{CommandResult, Exit};
 /// Writes both texts of an outcome, and says how the process ends.
 pub(crate) fn write(outcome: &CommandResult) -> Exit {
     // Where errors can't be told, the exit code still says that there are some.
-    let _ = put(&mut io::stderr(), &shown(&outcome.errors));
-    match put(&mut io::stdout(), &styled(outcome)) {
+    let _ = put(&mut io::stderr(), shown(&outcome.errors).as_bytes());
+    match put(&mut io::stdout(), styled(outcome).as_bytes()) {
         Ok(()) => outcome.exit,
         Err(error) => {
-            let _ = put(&mut io::stderr(), &format!("the output can't be written: {error}\n"));
+            let _ = put(
+                &mut io::stderr(),
+                format!("the output can't be written: {error}\n").as_bytes(),
+            );
             Exit::NotWritten
         }
     }
@@ -62,8 +65,9 @@ impl Drop for ProgressLine {
     }
 }
 
-fn put(to: &mut impl Write, text: &str) -> io::Result<()> {
-    match to.write_all(text.as_bytes()).and_then(|()| to.flush()) {
+/// Writes to a stream. A closed pipe is not an error.
+pub(crate) fn put(to: &mut impl Write, content: &[u8]) -> io::Result<()> {
+    match to.write_all(content).and_then(|()| to.flush()) {
         Err(error) if error.kind() == ErrorKind::BrokenPipe => Ok(()),
         written => written,
     }

@@ -1,8 +1,8 @@
 //! `highwater snapshot`: reads a running cluster, and writes the file.
 
 use std::collections::BTreeSet;
-use std::fs::{self, File};
-use std::io::{self, Read, Write};
+use std::fs::File;
+use std::io::Read;
 use std::path::{Path, PathBuf};
 
 use highwater_before::cluster::absence_text;
@@ -13,6 +13,7 @@ use highwater_snapshot::{Address, ClientConfig};
 
 use crate::args::LangArgs;
 use crate::outcome::CommandResult;
+use crate::save::OutputFile;
 
 /// A properties file with a long chain of certificates has a few dozen kB.
 const MAX_CONFIG_BYTES: u64 = 4 << 20;
@@ -55,9 +56,16 @@ impl ClusterArgs {
     }
 
     pub(crate) fn take(&self, lang: Lang) -> Result<Snapshot, CommandResult> {
+        self.take_with(&self.client_config(lang)?, lang)
+    }
+
+    fn client_config(&self, lang: Lang) -> Result<ClientConfig, CommandResult> {
         let config = self.command_config.as_deref().map(|path| self.config(path, lang)).transpose();
-        let config = config.map_err(CommandResult::bad_input)?.unwrap_or_default();
-        highwater_snapshot::take(&self.bootstrap_server, &config).map_err(|error| {
+        Ok(config.map_err(CommandResult::bad_input)?.unwrap_or_default())
+    }
+
+    fn take_with(&self, config: &ClientConfig, lang: Lang) -> Result<Snapshot, CommandResult> {
+        highwater_snapshot::take(&self.bootstrap_server, config).map_err(|error| {
             CommandResult::bad_input(match &self.command_config {
                 Some(path) if error.is_unsupported() => {
                     format!("{}\n\n{}", error.say(lang), self.kafka_commands(path, lang))
@@ -110,35 +118,12 @@ pub(crate) fn snapshot(args: &SnapshotArgs) -> Result<CommandResult, CommandResu
     let Some(out) = args.out.as_deref().filter(|path| *path != Path::new("-")) else {
         return Ok(CommandResult::fine(args.cluster.take(lang)?.to_json()));
     };
-    // A symbolic link stays one.
-    let target = fs::canonicalize(out).unwrap_or_else(|_| out.to_owned());
-    if args
-        .cluster
-        .command_config
-        .as_ref()
-        .is_some_and(|config| fs::canonicalize(config).is_ok_and(|it| it == target))
-    {
-        return Err(CommandResult::bad_input(text::same_file(lang, out.display())));
-    }
-    let snapshot = args.cluster.take(lang)?;
-    replace(&target, &snapshot.to_json())
-        .map_err(|error| CommandResult::not_written(format!("{}: {error}", out.display())))?;
+    let config = args.cluster.client_config(lang)?;
+    let inputs = args.cluster.command_config.iter().chain(config.stores()).map(PathBuf::as_path);
+    let file = OutputFile::new(out, &Vec::from_iter(inputs), lang)?;
+    let snapshot = args.cluster.take_with(&config, lang)?;
+    file.write(snapshot.to_json().as_bytes())?;
     Ok(CommandResult::fine(summary(&snapshot, &out.to_string_lossy(), lang)))
-}
-
-/// Writes a file whole or not at all.
-fn replace(path: &Path, content: &str) -> io::Result<()> {
-    let existing = fs::metadata(path).ok();
-    if existing.as_ref().is_some_and(|it| !it.is_file()) {
-        return fs::write(path, content);
-    }
-    let draft = path.with_added_extension(format!("{}.tmp", std::process::id()));
-    let mut file = File::create_new(&draft)?;
-    let written = (existing.map_or(Ok(()), |it| file.set_permissions(it.permissions())))
-        .and_then(|()| file.write_all(content.as_bytes()))
-        .and_then(|()| file.sync_all())
-        .and_then(|()| fs::rename(&draft, path));
-    written.inspect_err(|_| drop(fs::remove_file(&draft)))
 }
 
 fn summary(snapshot: &Snapshot, file: &str, lang: Lang) -> String {

@@ -36,12 +36,9 @@ pub(crate) fn load(source: &str) -> Result<Rc<Scenario>, CommandResult> {
 
 /// The same with its text. For a library scenario, that is a reference.
 pub(crate) fn load_with_text(source: &str) -> Result<(Rc<Scenario>, String), CommandResult> {
-    let bytes = if library::entry(source).is_some() {
-        format!("scenario {source}").into_bytes()
-    } else if let Some(text) = conformance::text(source).or_else(|| failures::text(source)) {
-        text.into()
-    } else {
-        read_start(source).map_err(|error| unreadable(source, &error))?
+    let bytes = match built_in(source) {
+        Some(text) => text.into_bytes(),
+        None => read_start(source).map_err(|error| unreadable(source, &error))?,
     };
     let refuse = |error: String| {
         CommandResult::bad_input(match OtherFile::of(source, &bytes) {
@@ -70,6 +67,14 @@ pub(crate) fn load_with_text(source: &str) -> Result<(Rc<Scenario>, String), Com
         None | Some(OtherFile::Markdown) => refuse(mistakes::list(source, errors)),
         Some(other) => CommandResult::bad_input(other.advice(source)),
     })
+}
+
+/// The text for the name of a built-in scenario. Such a name is never taken for a file.
+pub(crate) fn built_in(name: &str) -> Option<String> {
+    if library::entry(name).is_some() {
+        return Some(format!("scenario {name}"));
+    }
+    conformance::text(name).or_else(|| failures::text(name)).map(str::to_owned)
 }
 
 /// Reads a file, or stdin for `-`, up to the first byte past the limit.

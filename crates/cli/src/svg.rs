@@ -2,7 +2,6 @@
 
 mod format;
 
-use std::fs;
 use std::path::Path;
 
 use highwater_args::{Generations, NameParser, SettingFlags, generations};
@@ -13,6 +12,7 @@ use highwater_scenario::Settings;
 
 use crate::args::{LangArgs, number};
 use crate::outcome::CommandResult;
+use crate::save::OutputFile;
 use crate::{progress, source};
 use format::Format;
 
@@ -89,20 +89,18 @@ pub(crate) fn svg(args: &SvgArgs) -> Result<CommandResult, CommandResult> {
         return picture(&film, args.moment.or(args.scene)).map(done);
     };
 
-    let not_written = |error| CommandResult::not_written(format!("{path}: {error}"));
+    let input = source::built_in(&args.source).is_none().then(|| Path::new(&args.source));
+    let file = OutputFile::new(Path::new(path), input.as_slice(), film.lang)?;
     let not_drawn = |error| CommandResult::bad_input(format!("{}: {error}", args.source));
     let rasterizer = |default_scale| {
         Rasterizer::new(Fonts::WithSystemFallback, args.scale.unwrap_or(default_scale))
     };
-    // The file is opened only when all of its content is there.
     let bytes = match format {
         Format::Svg => picture(&film, args.moment.or(args.scene))?.into_bytes(),
         Format::Png => {
             rasterizer(2).png(&picture(&film, args.moment.or(args.scene))?).map_err(not_drawn)?
         }
         Format::Gif => {
-            // A mistyped folder should not cost a whole render.
-            fs::metadata(Path::new(path).with_file_name(".")).map_err(not_written)?;
             let frames = film.frames().map_err(|error| {
                 CommandResult::bad_input(format!(
                     "{}: {error}; shorten it, or write an .svg",
@@ -115,7 +113,7 @@ pub(crate) fn svg(args: &SvgArgs) -> Result<CommandResult, CommandResult> {
                 .map_err(not_drawn)?
         }
     };
-    fs::write(path, bytes).map_err(not_written)?;
+    file.write(&bytes)?;
     Ok(done(String::new()))
 }
 

@@ -27,6 +27,7 @@ mod node_ids;
 mod pictures;
 mod questions;
 mod releases;
+mod saving;
 mod settings;
 mod snapshot;
 mod standing;

@@ -1,4 +1,4 @@
-//! The output of `highwater run` and `highwater explore`.
+//! The output of `highwater run` and `highwater explore`, and the errors about output files.
 
 use crate::compose::messages;
 
@@ -10,6 +10,10 @@ messages! {
     expectations(held, failed, unreached, others) = CliExpectations;
     end(time, digest) = CliEnd;
     progress(done, count) = CliProgress;
+
+    // Files
+    output_is_input(file) = CliOutputIsInput;
+    folder_exists(folder) = CliFolderExists;
 
     // A search
     question() = CliQuestion;

@@ -6,6 +6,7 @@ mod security;
 mod stores;
 
 use std::collections::BTreeMap;
+use std::path::PathBuf;
 use std::sync::Arc;
 use std::time::Duration;
 
@@ -34,11 +35,12 @@ pub struct ClientConfig {
     pub(crate) sasl: Option<Credentials>,
     /// For connecting, and for each request.
     pub(crate) timeout: Duration,
+    stores: Vec<PathBuf>,
 }
 
 impl Default for ClientConfig {
     fn default() -> ClientConfig {
-        ClientConfig { tls: None, sasl: None, timeout: Duration::from_secs(10) }
+        ClientConfig { tls: None, sasl: None, timeout: Duration::from_secs(10), stores: Vec::new() }
     }
 }
 
@@ -76,7 +78,15 @@ impl ClientConfig {
         }
         config.sasl = has_sasl.then(|| properties.credentials()).transpose()?;
         config.tls = has_tls.then(|| properties.tls()).transpose()?;
+        let locations = [stores::TRUST_STORE, stores::KEY_STORE].map(|it| properties.0.get(it));
+        config.stores = locations.into_iter().flatten().map(PathBuf::from).collect();
         Ok(config)
+    }
+
+    /// The truststore and the keystore that the properties name.
+    #[must_use]
+    pub fn stores(&self) -> &[PathBuf] {
+        &self.stores
     }
 }
 

@@ -1,8 +1,6 @@
 //! `highwater before` for the inputs that are explained, not checked.
 
 use std::collections::BTreeMap;
-use std::path::Path;
-use std::{fs, io};
 
 use highwater_before::cluster::Options;
 use highwater_before::files::Explanation;
@@ -11,6 +9,7 @@ use highwater_phrase::files as text;
 use super::args::Request;
 use crate::outcome::CommandResult;
 use crate::report::pretty;
+use crate::save;
 
 /// The result where no input describes topics.
 pub(super) fn answer(
@@ -33,17 +32,16 @@ pub(super) fn answer(
         return Err(CommandResult { text, ..CommandResult::bad_input(text::needs_topics(lang)) });
     }
     if let Some(folder) = &args.out {
-        fs::create_dir(folder).and_then(|()| save(folder, explanation)).map_err(|error| {
-            CommandResult::not_written(format!("{}: {error}", folder.display()))
-        })?;
+        save::new_folder(folder, of_explanation(explanation), lang)?;
     }
     Ok(CommandResult::fine(text))
 }
 
-pub(super) fn save(folder: &Path, explanation: &Explanation) -> io::Result<()> {
+/// The names and texts that `--out` saves for the clusters that the inputs define.
+pub(super) fn of_explanation(explanation: &Explanation) -> impl Iterator<Item = (String, String)> {
     (1..)
         .zip(scenarios(explanation))
-        .try_for_each(|(number, text)| fs::write(folder.join(format!("cluster-{number}.hw")), text))
+        .map(|(number, text)| (format!("cluster-{number}.hw"), text.clone()))
 }
 
 fn scenarios(explanation: &Explanation) -> impl Iterator<Item = &String> {

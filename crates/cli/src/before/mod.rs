@@ -6,9 +6,8 @@ mod input;
 mod json;
 mod screen;
 
-use std::path::Path;
+use std::io;
 use std::time::{Duration, Instant};
-use std::{fs, io};
 
 use clap::ColorChoice;
 use highwater_before::Objection;
@@ -19,7 +18,7 @@ use highwater_phrase::{Lang, checks};
 
 use crate::outcome::{CommandResult, Exit};
 use crate::output::ProgressLine;
-use crate::wrap;
+use crate::{save, wrap};
 pub(crate) use args::{BeforeArgs, QUESTIONS};
 use args::{Question, Request};
 
@@ -45,13 +44,8 @@ pub(crate) fn before(before: &BeforeArgs) -> Result<CommandResult, CommandResult
     })?;
     let report = analysis.report(lang);
     if let Some(folder) = &args.out {
-        save(folder, &analysis, &report, lang)
-            .and_then(|()| {
-                explanation.iter().try_for_each(|explanation| files::save(folder, explanation))
-            })
-            .map_err(|error| {
-                CommandResult::not_written(format!("{}: {error}", folder.display()))
-            })?;
+        let clusters = explanation.iter().flat_map(files::of_explanation);
+        save::new_folder(folder, saved_files(&analysis, &report, lang).chain(clusters), lang)?;
     }
     let mut outcome = if args.json {
         let has_change = matches!(question, Question::Reassign(_) | Question::SetMinIsr(_));
@@ -165,18 +159,15 @@ fn progress(bytes: usize, is_quiet: bool, lang: Lang) -> impl FnMut(Progress) {
     }
 }
 
-/// The directory must be new, so that no plan of an earlier run is overwritten or mistaken for a current one.
-fn save(folder: &Path, analysis: &Analysis, report: &Report, lang: Lang) -> io::Result<()> {
-    fs::create_dir(folder)?;
-    for plan in
-        report.recommendations.iter().filter_map(|recommendation| recommendation.plan.as_ref())
-    {
-        fs::write(folder.join(&plan.name), &plan.json)?;
-    }
-    for index in 0..report.findings.len() {
-        if let Some(scenario) = analysis.scenario(index, lang) {
-            fs::write(folder.join(format!("finding-{}.hw", index + 1)), scenario)?;
-        }
-    }
-    Ok(())
+/// The names and texts that `--out` saves: the recommended plans, and a scenario for each finding.
+fn saved_files(
+    analysis: &Analysis,
+    report: &Report,
+    lang: Lang,
+) -> impl Iterator<Item = (String, String)> {
+    let plans = report.recommendations.iter().filter_map(|it| it.plan.as_ref());
+    let scenarios = (0..report.findings.len()).filter_map(move |index| {
+        Some((format!("finding-{}.hw", index + 1), analysis.scenario(index, lang)?))
+    });
+    plans.map(|plan| (plan.name.clone(), plan.json.clone())).chain(scenarios)
 }

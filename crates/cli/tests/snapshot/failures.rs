@@ -120,3 +120,25 @@ fn a_damaged_length_in_a_jks_store_is_an_error() {
     let config = format!("security.protocol=SSL\nssl.truststore.location={path}");
     assert_fails(&greeting(b""), &config, "is truncated or damaged");
 }
+
+#[test]
+fn the_output_replaces_neither_the_properties_nor_a_store() {
+    let cluster = replay("4.4-healthy", |_, reply| reply);
+    let store = file("a store");
+    let properties = format!("ssl.truststore.location={store}\n");
+    let config = file(&properties);
+    for (out, content) in [(&config, &*properties), (&store, "a store")] {
+        let address = cluster.address(1);
+        let (code, _, errors) = highwater(&[
+            "snapshot",
+            "--bootstrap-server",
+            &address,
+            "--command-config",
+            &config,
+            "-o",
+            out,
+        ]);
+        assert!(code == 2 && errors.contains("would overwrite it"), "{errors}");
+        assert_eq!(std::fs::read_to_string(out).unwrap(), content);
+    }
+}

@@ -10,10 +10,10 @@ use super::{Properties, jks};
 use crate::error::ConfigError;
 use crate::tls::Identity;
 
-const TRUST_STORE: &str = "ssl.truststore.location";
+pub(super) const TRUST_STORE: &str = "ssl.truststore.location";
 const TRUST_STORE_PASSWORD: &str = "ssl.truststore.password";
 const TRUSTED: &str = "ssl.truststore.certificates";
-const KEY_STORE: &str = "ssl.keystore.location";
+pub(super) const KEY_STORE: &str = "ssl.keystore.location";
 const KEY_STORE_PASSWORD: &str = "ssl.keystore.password";
 const KEY: &str = "ssl.keystore.key";
 const KEY_PASSWORD: &str = "ssl.key.password";
