@@ -1,5 +1,7 @@
 //! Arguments that several commands take. Each command defines the rest beside its code.
 
+use std::collections::BTreeSet;
+
 use clap::Args;
 use highwater_args::{NameParser, SettingFlags, generation};
 use highwater_engine::mirror::Site;
@@ -8,7 +10,7 @@ use highwater_protocol::Generation;
 use highwater_protocol::lag::Millis;
 use highwater_scenario::Timeline;
 
-use crate::outcome::CommandResult;
+use crate::outcome::{CommandResult, Exit};
 use crate::source;
 
 #[derive(Args)]
@@ -38,6 +40,20 @@ impl ScenarioArgs {
         }
         self.cluster.into_iter().for_each(|site| run.show(site));
         Ok(run)
+    }
+
+    /// The result for a text about runs of this scenario. It is a failure if one of them has ended early.
+    pub(crate) fn result<'a>(
+        &self,
+        text: String,
+        runs: impl IntoIterator<Item = &'a Timeline>,
+    ) -> CommandResult {
+        let ends = BTreeSet::from_iter(runs.into_iter().filter_map(highwater_report::early_end));
+        let errors = ends.iter().map(|(line, reason)| {
+            format!("{}:{line}: the run ended early: {reason}\n", self.source)
+        });
+        let exit = if ends.is_empty() { Exit::Fine } else { Exit::Failed };
+        CommandResult { errors: errors.collect(), exit, ..CommandResult::fine(text) }
     }
 }
 

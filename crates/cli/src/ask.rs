@@ -4,6 +4,7 @@
 use highwater_answers::question::QuestionError;
 use highwater_answers::{Moment, Question, danger, plain, session};
 use highwater_protocol::node_ids::NodeIds;
+use highwater_scenario::Timeline;
 
 use crate::args::{LangArgs, ScenarioArgs, TimeArgs, number};
 use crate::outcome::CommandResult;
@@ -125,10 +126,20 @@ fn answer(
     question: &Question,
 ) -> Result<CommandResult, CommandResult> {
     let timeline = args.scenario.play()?;
-    let position = time.position(&timeline);
-    let moment = Moment { timeline: &timeline, position, lang: args.lang.get() };
+    Ok(args.scenario.result(text(&timeline, args, time, question)?, [&timeline]))
+}
+
+/// The answer to a question about a run.
+pub(crate) fn text(
+    timeline: &Timeline,
+    args: &QueryArgs,
+    time: &TimeArgs,
+    question: &Question,
+) -> Result<String, CommandResult> {
+    let position = time.position(timeline);
+    let moment = Moment { timeline, position, lang: args.lang.get() };
     let answer = if *question == Question::Windows && timeline.pair().is_none() {
-        let found = danger::windows_with_progress(&timeline, &mut progress::counter(moment.lang));
+        let found = danger::windows_with_progress(timeline, &mut progress::counter(moment.lang));
         Some(danger::tell_windows(moment, &found))
     } else {
         session::answer(moment, question)
@@ -138,7 +149,7 @@ fn answer(
         Question::CompareSettings(_) => String::new(),
         _ => format!("\n{}\n", crate::source::version(timeline.last().kafka(), moment.lang)),
     };
-    answer.map(|answer| CommandResult::fine(plain::write(&answer) + &version)).ok_or_else(|| {
+    answer.map(|answer| plain::write(&answer) + &version).ok_or_else(|| {
         let at = timeline.time_at(position);
         CommandResult::bad_input(format!("at {at} ms there is no {}", what(question)))
     })

@@ -10,7 +10,7 @@ use highwater_phrase::Lang;
 use highwater_report::failures;
 use highwater_scenario::Settings;
 use highwater_scenario::model::Scenario;
-use highwater_scenario::{Held, Timeline};
+use highwater_scenario::{Deviation, Held, Timeline};
 
 use crate::outcome::{CommandResult, Exit};
 use crate::{progress, source};
@@ -103,7 +103,15 @@ fn note(name: &str, scenario: &Rc<Scenario>, timeline: &Timeline, text: &mut Str
     if let Some(hint) = notices::restoring_hint(timeline, Lang::En) {
         let _ = writeln!(text, "{name}: note: {hint}");
     }
-    if failures.is_empty() {
+    // An expectation can hold only because the failure that it is about was skipped.
+    let skipped = timeline.deviations().find(|it| it.is_fallback());
+    if let Some(Deviation { line, .. }) = skipped {
+        let _ = writeln!(
+            text,
+            "{name}:{line}: no verdict, because this line could not be played ({kafka})"
+        );
+    }
+    if failures.is_empty() && skipped.is_none() {
         let held = timeline.expectations().iter().filter(|e| e.held == Held::Yes).count();
         let _ = writeln!(text, "{name}: {} under {kafka}: {held} held", scenario.slug());
         return Exit::Fine;

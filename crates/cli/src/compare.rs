@@ -7,7 +7,7 @@ use highwater_phrase::{Lang, decisions};
 use highwater_scenario::{Settings, Timeline};
 use highwater_storyboard::{Remark, Storyboard};
 
-use crate::ask::{MomentArgs, parse_question};
+use crate::ask::{self, MomentArgs, parse_question};
 use crate::outcome::CommandResult;
 use crate::{progress, report, source};
 
@@ -34,13 +34,11 @@ pub(crate) struct CompareArgs {
 
 pub(crate) fn compare(args: &CompareArgs) -> Result<CommandResult, CommandResult> {
     let question = parse_question("compare", args.columns.as_deref().unwrap_or_default())?;
-    let mut columns = match &question {
-        Question::CompareSettings(columns) if !args.all && args.moment.time.is_end() => {
-            columns.clone()
-        }
-        _ => return args.moment.ask(&question),
+    let Question::CompareSettings(mut columns) = question.clone() else {
+        return args.moment.ask(&question);
     };
-    let own = args.moment.query.scenario.play()?;
+    let scenario = &args.moment.query.scenario;
+    let own = scenario.play()?;
     if columns.is_empty() {
         columns = vec![Settings::NONE, Settings::NONE.with_kafka(furthest(own.last().kafka()))];
     }
@@ -51,30 +49,30 @@ pub(crate) fn compare(args: &CompareArgs) -> Result<CommandResult, CommandResult
         on_progress(done, steps);
         source::play(own.model(), column.over(own.settings()))
     });
-    let mut runs = match runs.collect::<Result<Vec<_>, _>>() {
-        Ok(runs) => runs,
-        Err(error) if args.json => return Err(error),
-        // The table says which column can't be played.
-        Err(_) => return args.moment.ask(&question),
-    };
-    let first = runs.remove(0);
-    let others = Vec::from_iter(runs.into_iter().zip(columns.len()..).map(|(run, done)| {
-        on_progress(done, steps);
-        Storyboard::new(run, Some(*first.settings()))
-    }));
+    let runs = runs.collect::<Result<Vec<_>, _>>()?;
+    let result = |text| scenario.result(text, &runs);
+    if args.all || !args.moment.time.is_end() {
+        return ask::text(&own, &args.moment.query, &args.moment.time, &question).map(result);
+    }
+    let first = &runs[0];
+    let others =
+        Vec::from_iter(runs[1..].iter().cloned().zip(columns.len()..).map(|(run, done)| {
+            on_progress(done, steps);
+            Storyboard::new(run, Some(*first.settings()))
+        }));
     if args.json {
-        return Ok(CommandResult::fine(report::compare_json(&first, &others)));
+        return Ok(result(report::compare_json(first, &others)));
     }
     let names =
         columns.iter().map(|column| column_name(own.model(), &column.over(own.settings()), lang));
-    let paragraphs = [summary(&first, lang)]
+    let paragraphs = [summary(first, lang)]
         .into_iter()
         .chain(others.iter().map(|other| beside_first(other, lang)));
     let text: String = names
         .zip(paragraphs)
         .map(|(name, lines)| format!("{name}\n  {}\n\n", lines.join("\n  ")))
         .collect();
-    Ok(CommandResult::fine(text + &decisions::all_differences(lang) + "\n"))
+    Ok(result(text + &decisions::all_differences(lang) + "\n"))
 }
 
 fn summary(run: &Timeline, lang: Lang) -> Vec<String> {

@@ -46,7 +46,7 @@ Examples:
 
 Exit codes:
   0  Success
-  1  A check failed, or a script ended early
+  1  A check failed, or a run ended early
   2  Bad input
   3  The output could not be written";
 

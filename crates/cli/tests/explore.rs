@@ -188,7 +188,7 @@ assumptions:
 
 #[test]
 fn a_limit_is_neither_a_violation_nor_a_certificate() {
-    let arguments = ["--rf", "2", "--faults", "2", "--states", "100", "--fail-on-violation"];
+    let arguments = ["--rf", "2", "--faults", "2", "--states", "100"];
     let output = explore(&arguments);
     assert_eq!(code(&output), 0);
     let told = text(&output.stdout);

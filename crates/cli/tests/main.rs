@@ -21,6 +21,7 @@ mod explore;
 mod explore_options;
 mod files;
 mod help;
+mod incomplete;
 mod losses;
 mod mistakes;
 mod node_ids;

@@ -83,7 +83,7 @@ fn every_command_takes_the_settings() {
 fn a_text_with_fixed_numbers_says_what_went_differently() {
     let setup = "scenario s\ncluster brokers=3 generation=elr\ntopic t rf=3\nproduce m\n";
     let mine = file("fixed.hw", &format!("{setup}until has 2 m\nuntil acked m\nexpect has 1 m\n"));
-    prints(&format!("check {mine} --rf 2"), 0, "but with these settings broker 2 has no replica.");
+    prints(&format!("check {mine} --rf 2"), 1, "but with these settings broker 2 has no replica.");
     prints(&format!("run {mine} --rf 2"), 0, "Some steps did not apply");
     prints(&format!("check {mine} --rf 1"), 1, ":7: expected has 1 m");
 

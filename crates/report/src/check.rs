@@ -1,12 +1,12 @@
 //! Failed expectations and scripts that end early.
 
-use highwater_scenario::{Fit, Held, ScriptEnd, Timeline};
+use highwater_scenario::{Completion, Fit, Held, ScriptEnd, Timeline};
 
 /// Like [`failures`], but ignores expectations under settings that they were not written for.
 #[must_use]
 pub fn applicable_failures(timeline: &Timeline) -> Vec<(u32, String)> {
     match timeline.fit() {
-        Fit::Changed => failed_end(timeline).into_iter().collect(),
+        Fit::Changed => early_end(timeline).into_iter().collect(),
         _ => failures(timeline),
     }
 }
@@ -23,13 +23,22 @@ pub fn failures(timeline: &Timeline) -> Vec<(u32, String)> {
             failures.push((expectation.line, format!("expected {expected}, found {found}")));
         }
     }
-    failures.extend(failed_end(timeline));
+    failures.extend(early_end(timeline));
     failures
 }
 
-fn failed_end(timeline: &Timeline) -> Option<(u32, String)> {
+/// The line at which a run has ended early, and the reason.
+#[doc(hidden)]
+#[must_use]
+pub fn early_end(timeline: &Timeline) -> Option<(u32, String)> {
+    let too_long = || {
+        let reason = highwater_answers::exhaustion::explain(timeline, highwater_phrase::Lang::En);
+        format!("the run is too long. {}", reason.unwrap_or_default()).trim_end().to_owned()
+    };
     match timeline.script_end() {
-        ScriptEnd::Finished => None,
+        // After the last line, a limit can still end the run before its copies have finished.
+        ScriptEnd::Finished => (timeline.completion() == Completion::EndedEarly)
+            .then(|| (timeline.executed().last().map_or(0, |it| it.line), too_long())),
         ScriptEnd::Stuck { line, condition } => {
             let condition = timeline.model().format_condition(condition);
             Some((*line, format!("{condition} never holds")))
@@ -41,15 +50,6 @@ fn failed_end(timeline: &Timeline) -> Option<(u32, String)> {
         ScriptEnd::Refused { line, refusal } => {
             Some((*line, format!("refused: {}", refusal.message(timeline.last().node_ids()))))
         }
-        ScriptEnd::TooLong { line } => {
-            let reason =
-                highwater_answers::exhaustion::explain(timeline, highwater_phrase::Lang::En);
-            Some((
-                *line,
-                format!("the run is too long. {}", reason.unwrap_or_default())
-                    .trim_end()
-                    .to_owned(),
-            ))
-        }
+        ScriptEnd::TooLong { line } => Some((*line, too_long())),
     }
 }

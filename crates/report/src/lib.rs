@@ -19,7 +19,7 @@ use highwater_scenario::Settings;
 use highwater_scenario::model::Scenario;
 use highwater_scenario::{Fit, Timeline};
 
-pub use check::{applicable_failures, failures};
+pub use check::{applicable_failures, early_end, failures};
 #[expect(deprecated, reason = "released at this path")]
 pub use compat::{play, sweep};
 pub use json::pretty;

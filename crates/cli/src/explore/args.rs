@@ -34,8 +34,17 @@ const PARTITION: &[&str] = &[
 const MAP: &[&str] = &["generation", "rf", "faults"];
 
 /// Further arguments that apply to a single search, and not to a table of results.
-const SINGLE_SEARCH: &[&str] =
-    &["depth", "memory", "reference", "claim", "replicas", "log", "epochs"];
+const SINGLE_SEARCH: &[&str] = &[
+    "depth",
+    "memory",
+    "reference",
+    "claim",
+    "replicas",
+    "log",
+    "epochs",
+    "scenario",
+    "fail_on_violation",
+];
 
 /// One thread inserts all states, which limits how many others can be kept busy.
 const DEFAULT_THREADS_MAX: NonZeroUsize = NonZeroUsize::new(8).unwrap();
@@ -73,7 +82,7 @@ pub(crate) struct ExploreArgs {
     /// Do not report progress
     #[arg(long, help_heading = "Output")]
     pub(super) quiet: bool,
-    /// Exit with 1 if a violation is found
+    /// Exit with 1 if a violation is found, or if a limit ends the search early
     #[arg(long, help_heading = "Output")]
     pub(super) fail_on_violation: bool,
     /// Threads to use; the result is the same [default: the number of cores, at most 8]
@@ -141,7 +150,7 @@ pub(crate) struct ExploreArgs {
     pub(super) epochs: Option<u8>,
     /// Compute the safety map; takes --generation, --rf, --faults, --records and --states
     #[arg(long)]
-    #[arg(conflicts_with_all = [PARTITION, SINGLE_SEARCH, &["scenario", "fail_on_violation"]].concat())]
+    #[arg(conflicts_with_all = [PARTITION, SINGLE_SEARCH].concat())]
     #[arg(help_heading = "Other searches")]
     pub(super) map: bool,
     /// Compute the fault-tolerance table; takes --states

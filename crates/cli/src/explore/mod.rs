@@ -132,7 +132,7 @@ fn search(mut run: impl FnMut(u64) -> Report, tells_progress: bool) -> Report {
 
 fn print(args: &ExploreArgs, explored: &Explored, ids: &NodeIds) -> CommandResult {
     let answer = &explored.answer;
-    let fails = args.fail_on_violation && matches!(answer, SearchAnswer::Violated(_));
+    let fails = args.fail_on_violation && !matches!(answer, SearchAnswer::Exhausted { .. });
     let exit = if fails { Exit::Failed } else { Exit::Fine };
     if args.scenario {
         return scenario(explored, ids, exit);
