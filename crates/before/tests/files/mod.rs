@@ -8,6 +8,7 @@ mod compose;
 mod groups;
 mod inputs;
 mod pastes;
+mod properties;
 
 use highwater_before::compat::explain;
 use highwater_before::files::{Error, Explanation, Input, Section};
