@@ -84,7 +84,7 @@ mod tests {
         // In UTF-16, each byte of the second character is that of a line feed.
         let end = "한\u{a0a}😀\r\nlast";
         for shift in 0..16 {
-            let start = format!("a\r\n{}", "b".repeat(BLOCK_BYTES - 3 - shift));
+            let start = format!("\u{feff}a\r\n{}", "b".repeat(BLOCK_BYTES - 4 - shift));
             let text = start + end;
             let utf16 = |bytes: fn(u16) -> [u8; 2]| text.encode_utf16().flat_map(bytes).collect();
             for bytes in
@@ -96,7 +96,7 @@ mod tests {
                     io::Result::Ok(())
                 })
                 .unwrap();
-                assert!(chunks.concat() == text.replace('\r', ""), "{shift}");
+                assert!(chunks.concat() == text.replace(['\r', '\u{feff}'], ""), "{shift}");
                 assert_eq!(chunks.pop().unwrap(), "last");
                 assert!(chunks.iter().all(|chunk| chunk.ends_with('\n')), "{shift}");
             }

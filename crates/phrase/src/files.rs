@@ -38,6 +38,8 @@ messages! {
     duplicate_id(id) = FilesDuplicateId;
     too_large(size) = FilesTooLarge;
     compressed() = FilesCompressed;
+    no_byte_order_mark() = FilesNoByteOrderMark;
+    rack_not_utf8() = FilesRackNotUtf8;
     truncated() = FilesTruncated;
     too_many_checkpoints(files, epochs) = FilesTooManyCheckpoints;
     too_many_brokers(max) = FilesTooManyBrokers;

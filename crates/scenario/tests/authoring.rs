@@ -42,15 +42,17 @@ fn a_guessed_word_gets_the_one_of_the_language() {
 }
 
 #[test]
-fn every_encoding_and_line_ending_gives_the_same_text() {
+fn utf8_and_utf16_with_a_mark_give_the_same_text_with_any_line_ending() {
     let clean = format!("{SETUP}\nsay \"한글 🙂\"\n");
     for mark in ["", "\u{feff}"] {
         for ending in ["\n", "\r\n", "\r"] {
             let text = format!("{mark}{}", clean.replace('\n', ending));
             let little: Vec<u8> = text.encode_utf16().flat_map(u16::to_le_bytes).collect();
             let big: Vec<u8> = text.encode_utf16().flat_map(u16::to_be_bytes).collect();
-            for bytes in [text.as_bytes(), &little, &big] {
-                assert_eq!(decode(bytes).as_ref(), Ok(&clean));
+            assert_eq!(decode(text.as_bytes()).as_ref(), Ok(&clean));
+            for bytes in [little, big] {
+                let expected = if mark.is_empty() { Err(1) } else { Ok(clean.clone()) };
+                assert_eq!(decode(&bytes).map_err(|error| error.line), expected);
             }
         }
     }
@@ -62,6 +64,8 @@ fn an_invalid_byte_is_reported_with_its_position() {
     assert_eq!(position(b"scenario s\rsay \"\xc7\xd1\""), Err((2, 6)), "CP949");
     assert_eq!(position(b"\xff\xfea\0b"), Err((1, 2)), "half a code unit");
     assert_eq!(position(b"\xff\xfea\0\0\xd8b\0"), Err((1, 2)), "half a surrogate pair");
+    assert_eq!(position(b"\xff\xfe\0\0a\0\0\0"), Err((1, 1)), "UTF-32");
+    assert!(position("# \u{fffd}".as_bytes()).is_ok(), "a replacement character in UTF-8");
 }
 
 #[test]

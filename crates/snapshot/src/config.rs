@@ -10,7 +10,7 @@ use std::path::PathBuf;
 use std::sync::Arc;
 use std::time::Duration;
 
-use java_properties::PropertiesIter;
+use java_properties::{LineContent, PropertiesIter};
 
 use crate::error::ConfigError;
 use crate::sasl::{Credentials, Mechanism};
@@ -94,13 +94,19 @@ struct Properties(BTreeMap<String, String>);
 
 impl Properties {
     fn parse(bytes: &[u8]) -> Result<Properties, ConfigError> {
-        // Java reads ISO 8859-1, but editors save UTF-8 or UTF-16.
-        let text = highwater_input::decode(bytes)
-            .unwrap_or_else(|_| bytes.iter().copied().map(char::from).collect());
+        let text = highwater_input::decode_lossy(bytes);
         let mut all = BTreeMap::new();
-        PropertiesIter::new_with_encoding(text.as_bytes(), encoding_rs::UTF_8)
-            .read_into(|name, value| drop(all.insert(name, value.trim().to_owned())))
-            .map_err(|error| ConfigError::Syntax(error.line_number().unwrap_or(1)))?;
+        for line in PropertiesIter::new_with_encoding(text.as_bytes(), encoding_rs::UTF_8) {
+            let line =
+                line.map_err(|error| ConfigError::Syntax(error.line_number().unwrap_or(1)))?;
+            let LineContent::KVPair(name, value) = line.content() else { continue };
+            // UTF-16 without a byte order mark has NULs in its names, so no setting would be found and TLS would be off.
+            let is_security = name.starts_with("ssl.") || name.starts_with("sasl.");
+            if name.contains('\0') || is_security && value.contains(char::REPLACEMENT_CHARACTER) {
+                return Err(ConfigError::Encoding(line.line_number()));
+            }
+            all.insert(name.clone(), value.trim().to_owned());
+        }
         Ok(Properties(all))
     }
 
@@ -166,15 +172,30 @@ mod tests {
             "# 클라이언트\n{PLAIN}sasl.jaas.config = a.PlainLoginModule required \\\n  username='al' \\\n  password=\"p=; é\";  \n"
         );
         let utf16 = format!("\u{feff}{text}").encode_utf16().flat_map(u16::to_le_bytes).collect();
-        let latin1 = text.chars().filter_map(|c| u8::try_from(c).ok()).collect();
+        let escaped = text.replace('é', "\\u00e9");
+        let cp949 = [b"# \xbc\xad\xbf\xef\nclient.id=\xbc\xad\n", escaped.as_bytes()].concat();
         for bytes in [
             text.clone().into_bytes(),
             format!("\u{feff}{}", text.replace('\n', "\r\n")).into_bytes(),
             utf16,
-            latin1,
+            cp949,
         ] {
             let sasl = ClientConfig::parse(&bytes).unwrap().sasl.unwrap();
             assert_eq!((&*sasl.username, &*sasl.password), ("al", "p=; é"));
+        }
+    }
+
+    #[test]
+    fn a_setting_that_can_not_be_decoded_is_refused_with_its_line() {
+        let utf16 = |bytes: fn(u16) -> [u8; 2]| {
+            "security.protocol=SSL".encode_utf16().flat_map(bytes).collect()
+        };
+        for (bytes, line) in [
+            (b"# a\nssl.key.password=caf\xe9".to_vec(), 2),
+            (utf16(u16::to_le_bytes), 1),
+            (utf16(u16::to_be_bytes), 1),
+        ] {
+            assert_eq!(ClientConfig::parse(&bytes).err(), Some(ConfigError::Encoding(line)));
         }
     }
 

@@ -110,6 +110,8 @@ impl Error {
 pub enum ConfigError {
     /// The number of the line.
     Syntax(usize),
+    /// The number of a line that can't be decoded.
+    Encoding(usize),
     Missing(&'static str),
     /// A setting, and the values that it can have.
     Invalid(&'static str, &'static str),
@@ -142,6 +144,7 @@ impl ConfigError {
     pub fn say(&self, lang: Lang) -> String {
         match self {
             ConfigError::Syntax(line) => text::config_syntax(lang, line),
+            ConfigError::Encoding(line) => text::config_encoding(lang, line),
             ConfigError::Missing(name) => text::config_missing(lang, name),
             ConfigError::Invalid(name, values) => text::config_invalid(lang, name, values),
             ConfigError::Unsupported(what) => text::config_unsupported(lang, what),

@@ -24,6 +24,8 @@ pub(crate) fn describe(error: &FileError, lang: Lang) -> Error {
         Problem::TooLarge => text::too_large(lang, MAX_BYTES >> 20),
         Problem::TooManySkipped => before::too_many_skipped(lang, grouped(MAX_SKIPPED as u64)),
         Problem::Compressed => text::compressed(lang),
+        Problem::NoByteOrderMark => text::no_byte_order_mark(lang),
+        Problem::RackNotUtf8 => text::rack_not_utf8(lang),
         Problem::Truncated => text::truncated(lang),
         Problem::Unreadable(cause) => cause.clone(),
     };

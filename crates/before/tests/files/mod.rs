@@ -5,6 +5,7 @@
 mod any_file;
 mod checkpoints;
 mod compose;
+mod encodings;
 mod groups;
 mod inputs;
 mod pastes;

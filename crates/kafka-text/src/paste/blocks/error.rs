@@ -34,6 +34,10 @@ pub enum Problem {
     /// Too many lines are in no known format.
     TooManySkipped,
     Compressed,
+    /// The file begins like UTF-16, but has no byte order mark.
+    NoByteOrderMark,
+    /// The name of a rack has bytes that can't be decoded.
+    RackNotUtf8,
     /// The file became shorter while it was read, as when a log is rotated.
     Truncated,
     /// The message of the operating system.
@@ -80,6 +84,8 @@ impl Problem {
             Problem::TooLarge
             | Problem::TooManySkipped
             | Problem::Compressed
+            | Problem::NoByteOrderMark
+            | Problem::RackNotUtf8
             | Problem::Truncated
             | Problem::Unreadable(_) => None,
         }

@@ -34,8 +34,8 @@ impl<'a> Input<'a> {
         Input { name, content: Content::Stream(source) }
     }
 
-    /// Rotated logs often are. The signatures are those of gzip, ZIP, Zstandard and xz.
-    pub(super) fn refuse_compressed(&self) -> Parsed<()> {
+    /// Names the cause for a file that can't be decoded as a whole. The signatures are those of gzip, ZIP, Zstandard and xz.
+    pub(super) fn refuse_other_format(&self) -> Parsed<()> {
         const SIGNATURES: [&[u8]; 4] =
             [b"\x1f\x8b", b"PK\x03\x04", b"\x28\xb5\x2f\xfd", b"\xfd7zX"];
         let mut start = [0; 4];
@@ -46,6 +46,11 @@ impl<'a> Input<'a> {
         }
         if SIGNATURES.iter().any(|it| start.starts_with(it)) {
             Err(Problem::Compressed.at(0))
+        } else if matches!(
+            start.map(|byte| byte == 0),
+            [false, true, false, true] | [true, false, true, false]
+        ) {
+            Err(Problem::NoByteOrderMark.at(0))
         } else {
             Ok(())
         }

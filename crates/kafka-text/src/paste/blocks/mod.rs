@@ -12,6 +12,7 @@ mod lines;
 pub mod log;
 mod properties;
 mod quote;
+mod racks;
 
 use std::borrow::Cow;
 
@@ -85,7 +86,8 @@ pub fn read<'a>(inputs: &[Input<'a>]) -> Vec<Block<'a>> {
             Err(error) => return vec![Block::Damaged { input: input.name, error }],
         }
     }
-    read_with(inputs, &summaries, log::Context::of(&summaries))
+    let blocks = read_with(inputs, &summaries, log::Context::of(&summaries));
+    racks::check_output(&blocks, inputs).map_or(blocks, |damaged| vec![damaged])
 }
 
 fn read_with<'a>(
@@ -264,11 +266,13 @@ impl<'a> Reader<'a> {
                 continue;
             } else if let Some(document) = compose.find(rest) {
                 let file = compose::File::read(&document)?;
+                file.services.iter().try_for_each(racks::check)?;
                 self.blocks.push(Block::Cluster { input, file });
                 document.length
             } else if !log.is_listing_settings(line)
                 && let Some((service, length)) = properties.find(rest, input)
             {
+                racks::check(&service)?;
                 let new =
                     || (input, compose::File::new(Format::Properties, line.number, Vec::new()));
                 let services = &mut self.properties.get_or_insert_with(new).1.services;
