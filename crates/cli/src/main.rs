@@ -17,6 +17,7 @@ mod outcome;
 mod output;
 mod progress;
 mod run;
+mod save;
 mod snapshot;
 mod source;
 mod stress;
@@ -45,7 +46,7 @@ Examples:
 
 Exit codes:
   0  Success
-  1  A check failed, or a script ended early
+  1  A check failed, or a run ended early
   2  Bad input
   3  The output could not be written";
 

@@ -26,6 +26,8 @@ pub(crate) fn describe(error: &FileError, lang: Lang) -> Error {
         Problem::TooManySkipped => before::too_many_skipped(lang, grouped(MAX_SKIPPED as u64)),
         Problem::Compressed => text::compressed(lang),
         Problem::Empty => text::empty(lang),
+        Problem::NoByteOrderMark => text::no_byte_order_mark(lang),
+        Problem::RackNotUtf8 => text::rack_not_utf8(lang),
         Problem::Truncated => text::truncated(lang),
         Problem::Unreadable(cause) => cause.clone(),
     };

@@ -5,9 +5,11 @@
 mod any_file;
 mod checkpoints;
 mod compose;
+mod encodings;
 mod groups;
 mod inputs;
 mod pastes;
+mod properties;
 
 use highwater_before::compat::explain;
 use highwater_before::files::{Error, Explanation, Input, Section};

@@ -35,6 +35,10 @@ pub enum Problem {
     TooManySkipped,
     Compressed,
     Empty,
+    /// The file begins like UTF-16, but has no byte order mark.
+    NoByteOrderMark,
+    /// The name of a rack has bytes that can't be decoded.
+    RackNotUtf8,
     /// The file became shorter while it was read, as when a log is rotated.
     Truncated,
     /// The message of the operating system.
@@ -82,6 +86,8 @@ impl Problem {
             | Problem::TooManySkipped
             | Problem::Compressed
             | Problem::Empty
+            | Problem::NoByteOrderMark
+            | Problem::RackNotUtf8
             | Problem::Truncated
             | Problem::Unreadable(_) => None,
         }
