@@ -5,9 +5,9 @@ import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
 
-import { written } from "./author.mjs";
+import { download, written } from "./author.mjs";
 import { DIST, useBrowser } from "./browser.mjs";
-import { keysOf, missing, released, RELEASES } from "./released.mjs";
+import { keysOf, missing, released, releasedBytes, RELEASES } from "./released.mjs";
 
 const { open } = useBrowser();
 
@@ -91,6 +91,29 @@ test("stored notes are read with their images and their line breaks", async (t) 
     assert.equal(await preview.locator("p br").count(), note.breaks ? 1 : 0);
     await close();
   }
+});
+
+test("Markdown with pictures opens with its figures, their statements and its image", async (t) => {
+  const { page } = await open(t, { path: "write.html", lang: "en", started: false, pool: null });
+  await page.locator("[type=file]").setInputFiles({ name: "note.zip", mimeType: "application/zip", buffer: releasedBytes("ede79da1", "with-pictures.zip") });
+  const preview = page.frameLocator("iframe");
+  await preview.locator("p img[src^=data]").evaluate((image) => image.decode());
+  for (const parent of ["main", "blockquote", "li"]) {
+    const figure = preview.locator(`${parent} > highwater-figure`);
+    await figure.scrollIntoViewIfNeeded();
+    await figure.locator(".go").waitFor();
+  }
+  await page.getByText("No problems").waitFor();
+  assert.equal((await download(page, "Save Markdown")).content.toString(), [
+    "# 복제 노트",
+    "리더가 ==레코드==를 받는다.[^1]",
+    "![구성](images/그림.png)",
+    "```hw\n# One write.\nscenario one-write\ncluster kafka=4.4 brokers=3\ntopic orders rf=3 min.insync.replicas=2",
+    'produce m acks=all\nuntil acked m\nsay "A --> B & C"\n```',
+    "> ```hw scene=2 side=1\n> scenario two-crashes\n> ```",
+    "- ```hw moment=1 settings=rf=2\n  scenario one-broker\n  ```",
+    "[^1]: 각주.\n",
+  ].join("\n\n"));
 });
 
 test("the figure keeps its attributes, methods and events", async (t) => {

@@ -4,7 +4,9 @@ import { readFileSync } from "node:fs";
 
 export const RELEASES = ["fdaeafd", "588ab220", "06841c04", "e6668579", "d00cf315"];
 
-export const released = (release, name) => readFileSync(new URL(`../../compat/${release}/${name}`, import.meta.url), "utf8").trim();
+export const releasedBytes = (release, name) => readFileSync(new URL(`../../compat/${release}/${name}`, import.meta.url));
+
+export const released = (release, name) => releasedBytes(release, name).toString().trim();
 
 /** The path of every key in a JSON value, such as `.positions[].outcome.lost`. */
 export function keysOf(value, path = "") {

@@ -1,10 +1,14 @@
 // The npm package as it was released. 588ab220 is the first release that has one, and later ones list what they added.
 
 import assert from "node:assert/strict";
+import { readFileSync } from "node:fs";
 import { test } from "node:test";
 
-import { keysOf, missing, released, RELEASES } from "../released.mjs";
-import { command, importInstalled, spawn, web, write } from "./project.mjs";
+import { unzipSync } from "fflate";
+import { parse } from "node-html-parser";
+
+import { keysOf, missing, released, releasedBytes, RELEASES } from "../released.mjs";
+import { command, importInstalled, project, spawn, web, write } from "./project.mjs";
 
 const RELEASE = "588ab220";
 const releases = RELEASES.slice(RELEASES.indexOf(RELEASE)).map((release) => JSON.parse(released(release, "npm.json")));
@@ -65,4 +69,15 @@ test("released commands keep their exit codes", () => {
   for (const file of ["stuck.hw", "scenarios/template-contrast.hw"]) write(`released/${file}`, released(RELEASE, file));
   write("released/note.md", released("d00cf315", "note.md"));
   for (const [call, code] of listed("commands")) assert.equal(command(...call.split(" ")).status, code, call);
+});
+
+test("released Markdown with pictures becomes a page with its figures and its image", () => {
+  const files = unzipSync(releasedBytes("ede79da1", "with-pictures.zip"));
+  for (const [name, content] of Object.entries(files)) write(`released/exported/${name}`, content);
+  assert.equal(command("html", "released/exported/복제.md").status, 0);
+  const page = parse(readFileSync(`${project}/released/exported/복제.html`, "utf8"));
+  const figures = page.querySelectorAll("highwater-figure").map(({ attributes }) => attributes);
+  assert.deepEqual(figures.map(({ scene, side, settings }) => [scene, side, settings].join()), [",,", "2,1,", ",,rf=2"]);
+  assert.match(decodeURIComponent(figures[0]["data-source"]), /scenario one-write\n.*\n.*\n\nproduce m acks=all\nuntil acked m\nsay "A --> B & C"/);
+  assert.deepEqual(page.querySelectorAll("p > img").map(({ attributes }) => attributes.src), [`data:image/png;base64,${Buffer.from(files["images/그림.png"]).toString("base64")}`]);
 });
