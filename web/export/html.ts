@@ -1,5 +1,6 @@
 // A page that is one file: offline.html, a saved figure or a note.
 
+import { statementsOf } from "../figure/statements.ts";
 import { type Attributes, escapeHtml, startTag, tag } from "./markup.ts";
 import { PAGE_CSS } from "./page-style.ts";
 import { RUNTIME_ID } from "./runtime.ts";
@@ -42,5 +43,5 @@ export const svgUrl = (svg: string): string => `data:image/svg+xml;charset=utf-8
 export function figureWithPoster(text: string, attributes: Attributes, { svg, captions }: { svg: string; captions: string[] }): string {
   const poster = startTag("img", { src: svgUrl(svg), alt: captions[Number(attributes.moment ?? attributes.scene ?? 1) - 1], width: "768", height: "430" });
   const list = tag("ol", {}, captions.map((caption) => tag("li", {}, escapeHtml(caption))).join(""));
-  return tag("highwater-figure", { ...attributes, "data-source": encodeURIComponent(text) }, poster) + tag("noscript", {}, list);
+  return tag("highwater-figure", { ...attributes, "data-source": encodeURIComponent(statementsOf(text)) }, poster) + tag("noscript", {}, list);
 }

@@ -8,6 +8,7 @@ import type { FullScreen } from "./full-screen.ts";
 import { MESSAGES } from "./messages.ts";
 import { siteUrl } from "./site.ts";
 import type { Source } from "./source.ts";
+import { statementsOf } from "./statements.ts";
 import { isDark } from "./theme.ts";
 import type { View } from "./view.ts";
 
@@ -21,7 +22,7 @@ export interface Context extends Source {
 const LANGUAGES = { ko: "한국어", en: "English" };
 
 export function workbenchUrl(base: string, { slug, text, lang, player, scene }: Source & { player: Pick<Player, "link">; scene: number }): string {
-  return `${base}workbench.html?lang=${lang}#${player.link(scene, slug, text)}`;
+  return `${base}workbench.html?lang=${lang}#${player.link(scene, slug, statementsOf(text))}`;
 }
 
 function editorUrl(base: string, { text, lang, outline: { settings, before, controls }, player, scene }: Context): string {
@@ -36,10 +37,11 @@ export async function share(context: Context, view: View, host: HTMLElement): Pr
   const { outline, ...figure } = context;
   const base = siteUrl();
   const { title, side, settings, before } = outline;
-  const compressed = compressText(figure.text);
+  const text = statementsOf(figure.text);
+  const compressed = compressText(text);
   const controls = outline.controls.map(({ name }) => name).join();
   try {
-    await openShare({ kind: "figure", ...figure, title, side, settings, before, controls, compressed, editorUrl: base && editorUrl(base, context) }, { base, dark: isDark(host) });
+    await openShare({ kind: "figure", ...figure, text, title, side, settings, before, controls, compressed, editorUrl: base && editorUrl(base, context) }, { base, dark: isDark(host) });
   } catch {
     view.openPanel([element("p", { class: "wide", role: "alert", tabindex: "-1" }, MESSAGES[figure.lang].notLoaded)]);
   }

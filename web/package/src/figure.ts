@@ -5,6 +5,7 @@ import { gzipSync } from "node:zlib";
 import { buildId } from "package:data";
 import { Player } from "wasm:api";
 
+import { statementsOf } from "../../figure/statements.ts";
 import { scenesAttribute } from "../../figure/stored/format.ts";
 import { recordScenes } from "../../figure/stored/record.ts";
 import { normalizeLines } from "../../note/encoding.ts";
@@ -28,14 +29,15 @@ export function toFigure(block: Block, path: string | undefined, { lang, theme }
   const result = compile({ ...block, text }, { defaults: { ...(lang && { lang }), ...(theme && { theme }) } });
   if ("problems" in result) throw errorIn({ ...block, text }, path, result.problems);
   const { picture, attributes: { controls, ...attributes } } = result;
+  const source = statementsOf(result.text);
   return {
     element: {
       // Percent-encoding protects the text from template languages and minifiers.
-      "data-source": encodeURIComponent(result.text),
+      "data-source": encodeURIComponent(source),
       // Frameworks take `controls` for the boolean attribute of <video>, and drop its value.
       ...(controls !== undefined && { "data-controls": controls }),
       ...attributes,
-      ...storedScenes(result.text, attributes),
+      ...storedScenes(source, attributes),
     },
     poster: {
       src: `data:image/svg+xml;base64,${Buffer.from(picture.svg).toString("base64")}`,
