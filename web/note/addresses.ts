@@ -24,7 +24,7 @@ export class Addresses {
 
   /** The address that replaces `src`. A missing image has none. */
   image(src: string, line: number, isWikiLink = false): string | undefined {
-    if (/^data:/i.test(src)) return src;
+    if (/^data:/i.test(src)) return this.include(src, line, false);
     if (!/^(https?:)?\/\//i.test(src)) return this.include(localPath(src), line, isWikiLink);
     this.warn(line, "remoteImage", src);
     return src.replace(/^\/\//, "https://");

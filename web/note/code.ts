@@ -18,8 +18,7 @@ const LONG_LINE = /^.{1000}/m;
 export const DRAWN_LANGUAGE = /^(mermaid|plantuml|puml|dot|graphviz|d2|goat|flow|sequence|markmap|chart|vega.*|math|latex|katex|geojson|topojson|stl|dataview.*|query|tasks|base|toc|table-of-contents|ad-.*|\{.*)$/i;
 
 /** Returns HTML, or nothing if the code stays plain. */
-export function highlight(code: string, info: string): string {
-  const [language] = info.split(/[:{,]/);
+export function highlight(code: string, language: string): string {
   if (!highlighter.getLanguage(language) || code.length > MAX_LENGTH || LONG_LINE.test(code)) return "";
   return highlighter.highlight(code, { language, ignoreIllegals: true }).value;
 }

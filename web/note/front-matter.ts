@@ -4,11 +4,14 @@ import { parse as parseToml } from "smol-toml";
 import { parse as parseYaml } from "yaml";
 
 import { withoutComments } from "./comments.ts";
-import type { Reporter } from "./problems.ts";
+import { countLineBreaks, type Reporter } from "./problems.ts";
 import type { Rule } from "./rewrite.ts";
 
 /** Themes show these fields to readers, so their author would miss them. */
 const DISPLAYED_FIELDS = ["subtitle", "description", "summary", "excerpt", "image", "cover", "thumbnail", "header", "featured_image", "author", "date", "tags", "category", "categories"];
+
+/** A mark counts also in front matter that can't be parsed. */
+const UNPUBLISHED = /^[ \t"']*(?:(?:draft|private)[ "']*[:=][ "']*(?:true|yes|on)|publish(?:ed)?[ "']*[:=][ "']*(?:false|no|off))\b/im;
 
 function parseFields(frontMatter: string): Record<string, unknown> | undefined {
   const content = frontMatter.startsWith("{") ? frontMatter : frontMatter.slice(3, -3);
@@ -22,6 +25,8 @@ function parseFields(frontMatter: string): Record<string, unknown> | undefined {
 }
 
 export function readFrontMatter(frontMatter: string, comments: Rule[], warn: Reporter): { title?: string; lang?: string; imageFolder?: string } {
+  const mark = UNPUBLISHED.exec(frontMatter);
+  if (mark) warn(countLineBreaks(frontMatter.slice(0, mark.index)) + 1, "draft");
   const fields = parseFields(frontMatter.trim());
   if (!fields) {
     warn(1, "frontMatter");
@@ -35,8 +40,5 @@ export function readFrontMatter(frontMatter: string, comments: Rule[], warn: Rep
   };
   const omitted = Object.keys(fields).filter((name) => DISPLAYED_FIELDS.includes(name) && fields[name]);
   if (omitted.length > 0) warn(lineOf(omitted[0]), "field", omitted.join("`, `"));
-  for (const [name, value] of Object.entries({ draft: "true", published: "false", publish: "false" })) {
-    if (String(fields[name]) === value) warn(lineOf(name), "draft");
-  }
   return { title: text("title") ?? text("Title"), lang: text("lang"), imageFolder: text("media_subpath") ?? text("img_path") };
 }

@@ -11,8 +11,9 @@ import { ALLOWED_TAGS, TAGS_WITHOUT_END } from "./tags.ts";
 // Node finds no named exports in this CommonJS module.
 const { parseAttr, parseTag } = xss as unknown as typeof import("xss");
 
-/** The page has its own copy of the script that a blog loads. */
-const REMOVED = /<!--[^]*?(?:-->|$)|<script [^<>]*\bfigure\.js[^<>]*>\s*<\/script>/gi;
+const COMMENT = /<!--[^]*?(?:-->|$)/g;
+
+const HIDING_STYLE = /display\s*:\s*none|visibility\s*:\s*hidden/i;
 
 const UNSAFE_ATTRIBUTE = /^(?:on|form|srcset$|ping$|autofocus$|background$)|[^a-z\d:_-]/;
 
@@ -29,12 +30,12 @@ const decodeEntities = (text: string) => text.replace(/&#?\w+;/g, (entity) => pa
 export class HtmlFilter {
   private readonly closedTags: Set<string>;
 
-  constructor(source: string, private readonly addresses: Addresses, private readonly warn: Reporter) {
+  constructor(source: string, private readonly addresses: Addresses, private readonly warn: Reporter, private readonly fail: Reporter) {
     this.closedTags = new Set([...source.matchAll(/<\/([\w-]+)\s*>/g)].map(([, name]) => name));
   }
 
   filter(source: string, firstLine: number): string {
-    const html = source.replace(REMOVED, (removed) => removed.replace(/.+/g, ""));
+    const html = source.replace(COMMENT, (comment) => comment.replace(/.+/g, ""));
     const markdown = /<(?:pre|code|script|style)\b/i.test(html) ? null : MARKDOWN.exec(html);
     const lineBreak = markdown ? null : LINE_BREAK.exec(html.replace(NOT_PROSE, (part) => part.replace(/.+/g, "<>")));
     if (lineBreak) this.warn(lineCounter(lineBreak.input, firstLine)(lineBreak.index), "joinedHtmlLines");
@@ -67,6 +68,7 @@ export class HtmlFilter {
       else if (name === "src" && tagName === "img") attributes.src = this.addresses.image(value, line);
       else attributes[name] = value;
       if (["src", "poster", "scenario"].includes(name) && tagName !== "img") this.warn(line, "notIncluded", value);
+      if (name === "hidden" || (name === "style" && HIDING_STYLE.test(value))) this.fail(line, "hiddenHtml", `<${tagName}>`);
       if (name === "id" || name === "name") this.addresses.anchors.add(value);
       return "";
     });

@@ -16,7 +16,9 @@ export interface NoteProblem {
 
 export type Reporter = (line: number, kind: ProblemKind, text?: string) => void;
 
-/** Ends the rendering of a note that is past a limit, or whose private text can't be told from the rest. */
+export type Reporters = Record<"warn" | "fail", Reporter>;
+
+/** Ends the rendering of a note that is past a limit. */
 export class NoteError extends Error {
   constructor(readonly line: number, readonly kind: ProblemKind, readonly text = "") {
     super(kind);

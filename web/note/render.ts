@@ -2,19 +2,18 @@
 
 import type { Token } from "markdown-it";
 
-import { escapeHtml, tag } from "../export/markup.ts";
 import type { Block } from "../package/src/blocks.ts";
 import { messageOf } from "../package/src/error.ts";
 import { Addresses, MAX_IMAGE_MEGABYTES } from "./addresses.ts";
+import { checkCommentsInCode } from "./comments-in-code.ts";
 import { commentRules, removeComments, withoutComments } from "./comments.ts";
 import { readFrontMatter } from "./front-matter.ts";
 import { generatorRules, separateRawTags, skipHighlightedCode } from "./generators.ts";
 import { HtmlFilter } from "./html.ts";
 import { parser } from "./markdown.ts";
-import { countLineBreaks, lineCounter, NoteError, type NoteProblem, type Reporter } from "./problems.ts";
+import { countLineBreaks, lineCounter, NoteError, type NoteProblem, type Reporter, type Reporters } from "./problems.ts";
 import { type MappedText, rewrite, type Rule } from "./rewrite.ts";
-import { frontMatterOf, languageOf, metaOf, PART_MARK } from "./syntax.ts";
-import { toMarkdown } from "./to-markdown.ts";
+import { frontMatterOf, hasUnclosedFrontMatter, languageOf, metaOf, PART_MARK } from "./syntax.ts";
 import { markLongCells, nameHeadings, prepareToken, textOf, walk } from "./tokens.ts";
 
 const MAX_FIGURES = 200;
@@ -31,6 +30,8 @@ export interface NoteOptions {
   breaks?: boolean;
   /** Throws the reason if the image can't be included. `folder` is the one that the front matter names. */
   findImage: (path: string, hints: { folder?: string; isWikiLink: boolean }) => { url: string; bytes: number };
+  /** Replaces an image that the text has as a `data:` URL, or throws as `findImage` does. */
+  cleanDataUrl?: (url: string) => string;
 }
 
 export interface Note {
@@ -43,11 +44,13 @@ export interface Note {
   toHtml: (figures: string[], hasMarks?: boolean) => string;
   /** The line at which each of those parts begins. */
   partLines: number[];
-  /** `pictures` has a line of Markdown for each block. Call it before `toHtml`, which replaces the blocks. */
-  toMarkdown: (pictures: string[]) => string;
+  /** Everything that is published. The HTML and the Markdown are both written from these. */
+  tokens: Token[];
+  /** The token of each block. */
+  fences: Token[];
+  /** Whether a line break within a paragraph is kept. */
+  breaks: boolean;
 }
-
-type Reporters = Record<"warn" | "fail", Reporter>;
 
 /** The Markdown that readers may see. */
 function publicText(source: string, comments: Rule[], warn: Reporter, generatedLines: Set<number>): MappedText {
@@ -64,12 +67,22 @@ function toBlock({ content, info, map }: Token, lines: number[], sourceLines: st
   return { text, meta: metaOf(info) ?? "", line, indents };
 }
 
-function parse(source: string, { name, isInVault = false, defaultLang, breaks, findImage }: NoteOptions, report: Reporters): Omit<Note, "problems"> {
-  const comments = commentRules(isInVault, report.warn);
+const htmlToken = (content: string): Token => Object.assign(parser.parse("<hr>", {})[0], { content });
+
+function titleTokens(title: string): Token[] {
+  const tokens = parser.parse("# title", {});
+  for (const text of tokens[1].children ?? []) text.content = title;
+  return tokens;
+}
+
+function parse(source: string, { name, isInVault = false, defaultLang, breaks, findImage, cleanDataUrl = (url) => url }: NoteOptions, report: Reporters): Omit<Note, "problems"> {
+  const comments = commentRules(isInVault, report);
+  if (hasUnclosedFrontMatter(source)) report.fail(1, "unclosedFrontMatter");
   const fields = readFrontMatter(frontMatterOf(source), comments, report.warn);
   const generatedLines = new Set<number>();
   const { text, lines } = publicText(source, comments, report.warn, generatedLines);
   const warn: Reporter = (index, ...problem) => report.warn(lines[index], ...problem);
+  const fail: Reporter = (index, ...problem) => report.fail(lines[index], ...problem);
 
   const extraFootnote = [...text.matchAll(/\[\^[^\s[\]]+\]:|\^\[/g)].at(MAX_FOOTNOTES);
   if (extraFootnote) throw new NoteError(lines[lineCounter(text, 0)(extraFootnote.index)], "tooManyFootnotes", String(MAX_FOOTNOTES));
@@ -77,31 +90,31 @@ function parse(source: string, { name, isInVault = false, defaultLang, breaks, f
   for (const token of tokens) {
     if (token.type === "fence") token.info = withoutComments(token.info, lines[token.map?.[0] ?? 0], comments);
   }
+  checkCommentsInCode(tokens, fail);
   const fences = tokens.filter(({ type, info }) => type === "fence" && metaOf(info) !== undefined);
   const sourceLines = source.split("\n");
   const blocks = fences.map((fence) => toBlock(fence, lines, sourceLines));
   if (blocks.length > MAX_FIGURES) throw new NoteError(blocks[MAX_FIGURES].line, "tooManyFigures", String(MAX_FIGURES));
 
   let imageBytes = 0;
-  const images = new Map<string, string>();
   const addresses = new Addresses((path, index, isWikiLink) => {
+    const isDataUrl = /^data:/i.test(path);
     let image;
     try {
-      image = findImage(path, { folder: fields.imageFolder, isWikiLink });
+      image = isDataUrl ? { url: cleanDataUrl(path), bytes: 0 } : findImage(path, { folder: fields.imageFolder, isWikiLink });
     } catch (error) {
       // A generator may take its image from a theme or another server.
-      return void report[generatedLines.has(lines[index]) ? "warn" : "fail"](lines[index], "image", `${path}: ${messageOf(error)}`);
+      return void report[generatedLines.has(lines[index]) ? "warn" : "fail"](lines[index], "image", `${isDataUrl ? "data:" : path}: ${messageOf(error)}`);
     }
     imageBytes += image.bytes;
     if (imageBytes > MAX_IMAGE_MEGABYTES * 1e6) throw new NoteError(lines[index], "imagesTooLarge", String(MAX_IMAGE_MEGABYTES));
-    images.set(path, image.url);
     return image.url;
   }, warn);
 
   markLongCells(tokens);
   const headings = nameHeadings(tokens);
   for (const { id } of headings) addresses.anchors.add(id);
-  const context = { addresses, warn, html: new HtmlFilter(text, addresses, warn) };
+  const context = { addresses, warn, html: new HtmlFilter(text, addresses, warn, fail) };
   let firstBreak: number | undefined;
   walk(tokens, (token, line) => {
     prepareToken(token, line, context);
@@ -114,18 +127,21 @@ function parse(source: string, { name, isInVault = false, defaultLang, breaks, f
   const title = fields.title ?? (isInVault ? name : undefined);
   const heading = headings.at(0);
   const addedTitle = heading?.tag === "h1" && heading.text === title ? undefined : title;
-  const head = addedTitle ? `${tag("h1", {}, escapeHtml(addedTitle))}\n` : "";
   const parts = tokens.filter(({ level, map, hidden }) => level === 0 && map && !hidden);
+  if (addedTitle) tokens.unshift(...titleTokens(addedTitle));
   return {
     lang: fields.lang ?? (prose ? languageOf(prose) : defaultLang ?? languageOf(text)),
     title: title ?? (heading?.text || name),
     blocks,
     partLines: parts.map(({ map }) => lines[map?.[0] ?? 0]),
-    toMarkdown: (pictures) => toMarkdown({ text, tokens, images, title: addedTitle }, pictures),
+    tokens,
+    fences,
+    breaks: breaks ?? false,
     toHtml(figures, hasMarks = false) {
-      fences.forEach((fence, index) => Object.assign(fence, { type: "html_block", content: `${figures[index]}\n` }));
-      const [marked, mark] = [new Set(hasMarks ? parts : []), parser.parse(`<!--${PART_MARK}-->`, {})];
-      return head + parser.renderer.render(tokens.flatMap((token) => (marked.has(token) ? [...mark, token] : token)), { ...parser.options, breaks: breaks ?? false }, {});
+      const drawn = new Map(fences.map((fence, index) => [fence, htmlToken(`${figures[index]}\n`)]));
+      const [marked, mark] = [new Set(hasMarks ? parts : []), htmlToken(`<!--${PART_MARK}-->`)];
+      const shown = tokens.flatMap((token) => [...(marked.has(token) ? [mark] : []), drawn.get(token) ?? token]);
+      return parser.renderer.render(shown, { ...parser.options, breaks: breaks ?? false }, {});
     },
   };
 }
@@ -142,6 +158,6 @@ export function renderNote(source: string, options: NoteOptions): Note {
   } catch (error) {
     if (!(error instanceof NoteError)) throw error;
     const { line, kind, text } = error;
-    return { lang: "en", title: options.name, blocks: [], problems: [{ line, severity: "error", kind, text }], partLines: [], toHtml: () => "", toMarkdown: () => "" };
+    return { lang: "en", title: options.name, blocks: [], problems: [{ line, severity: "error", kind, text }], partLines: [], toHtml: () => "", tokens: [], fences: [], breaks: false };
   }
 }

@@ -9,6 +9,14 @@ export interface MappedText {
   lines: number[];
 }
 
+export interface Extension {
+  /** The text between the match and its end. */
+  content: string;
+  /** The rest of the note. */
+  after: string;
+  endsInFence: boolean;
+}
+
 export interface Match {
   groups: RegExpExecArray;
   /** The line in the author's file. */
@@ -16,7 +24,7 @@ export interface Match {
   /** The indentation and quote marks before the match, or undefined if the line has text before it. */
   prefix?: string;
   /** Extends the match to the next match of `end`, a global pattern, if there is one. */
-  extendTo: (end: RegExp) => { content: string; endsInFence: boolean } | undefined;
+  extendTo: (end: RegExp) => Extension | undefined;
 }
 
 export interface Rule {
@@ -44,7 +52,7 @@ export function rewrite({ text, lines }: MappedText, rules: Rule[]): MappedText 
     const found = absentEnds.has(end.source) ? null : find(end, start);
     if (!found) return void absentEnds.add(end.source);
     scanner.lastIndex = found.index + found[0].length;
-    return { content: text.slice(start, found.index), endsInFence: code.blockAt(lineAt(found.index)) === "fence" };
+    return { content: text.slice(start, found.index), after: text.slice(scanner.lastIndex), endsInFence: code.blockAt(lineAt(found.index)) === "fence" };
   };
 
   for (let found = scanner.exec(text); found; found = scanner.exec(text)) {

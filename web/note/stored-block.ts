@@ -5,10 +5,13 @@
 //   scenario two-crashes
 //   -->
 
+import { statementsOf } from "../figure/statements.ts";
+import { parseAttributes } from "../package/src/attributes.ts";
+import type { Block } from "../package/src/blocks.ts";
 import { fenced } from "./syntax.ts";
 
 const START = "<!-- highwater: hw";
-const STORED_BLOCK = new RegExp(String.raw`^(?:([ \t>]*(?:[-*+] +|\d+[.)] +)?)!\[.*\n)?([ \t>]*)${START}(.*)\n([^]*?)^\2-->[ \t]*$`, "gm");
+const STORED_BLOCK = new RegExp(String.raw`^(?:((?:[ \t>]|[-*+] |\d+[.)] )*)!\[.*\n)?([ \t>]*)${START}(.*)\n([^]*?)^\2-->[ \t]*$`, "gm");
 
 /** Some renderers end a comment at a blank line. */
 const BLANK_LINE = "&nbsp;";
@@ -17,9 +20,11 @@ const escape = (line: string) => line.replaceAll("&", "&amp;").replace(/(?<=--!?
 
 const unescape = (line: string) => (line === BLANK_LINE ? "" : line.replaceAll("&gt;", ">").replaceAll("&amp;", "&"));
 
-/** The lines of the comment. `meta` has the options of the block's fence. */
-export function storedBlock(text: string, meta: string): string[] {
-  return [`${START} ${escape(meta)}`.trimEnd(), ...text.split("\n").map((line) => (line.trim() ? escape(line) : BLANK_LINE)), "-->"];
+/** The comment, with the block's statements and the options that a figure reads. */
+export function storedBlock({ text, meta }: Block): string {
+  const options = Object.entries(parseAttributes(meta)).map(([name, value]) => ` ${name}=${/^\S+$/.test(value) ? value : `"${value}"`}`);
+  const lines = statementsOf(text).trim().split("\n").map((line) => (line.trim() ? escape(line) : BLANK_LINE));
+  return [START + escape(options.join("")), ...lines, "-->"].join("\n");
 }
 
 /** Turns each stored figure into its `hw` block again. With `keepsLines`, a blank line takes the place of its pictures. */

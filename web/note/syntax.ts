@@ -24,8 +24,12 @@ export function imageType(path: string): string | undefined {
   return subtype && `image/${subtype}`;
 }
 
-/** After a blank line, only a key tells front matter from text between two horizontal rules. */
-const FRONT_MATTER = /(?:\s*(?=(?:---|\+\+\+)\s+[\p{L}\d_-]+ ?[:=])|(?!.*\n\n))(---|\+\+\+)[ \t]*\n[^]*?^(?:\1|\.\.\.)[ \t]*$|\{\s+"[^]*?^\}$/muy;
+/** After a blank line, only a key tells front matter from text between two horizontal rules. Comments may precede the key. */
+const FRONT_MATTER_START = /\s*(?=\+\+\+[^\S\n]*\n|---[^\S\n]*\n\s*(?:#.*\n\s*)*(?:[\p{L}\d_.-]+(?: [\p{L}\d_-]+)?|"[^"\n]+"|'[^'\n]+') ?[:=])/uy;
+
+const FRONT_MATTER = new RegExp(String.raw`(?:${FRONT_MATTER_START.source}|(?!.*\n\n))(---|\+\+\+)[^\S\n]*\n[^]*?^(?:\1|\.\.\.)[^\S\n]*$|\{\s+"[^]*?^\}$`, "muy");
+
+export const hasUnclosedFrontMatter = (source: string): boolean => !frontMatterOf(source) && new RegExp(FRONT_MATTER_START).test(source);
 
 /** The front matter in YAML, TOML or JSON, with its delimiters. */
 export const frontMatterOf = (source: string): string => new RegExp(FRONT_MATTER).exec(source)?.[0] ?? "";

@@ -1,85 +1,189 @@
-// Writes a parsed note as Markdown that any service shows: without private text, and with pictures in place of its figures.
+// Writes a parsed note as CommonMark with GitHub's tables and strikethrough, and with pictures in place of its figures.
+// It reads only the tokens that the preview is rendered from, so text that the preview leaves out can't reach the file.
 
 import type { Token } from "markdown-it";
+import type { AlignType, Heading, Html, Nodes, Parents, RootContent, Text } from "mdast";
+import { gfmStrikethroughToMarkdown } from "mdast-util-gfm-strikethrough";
+import { gfmTableToMarkdown } from "mdast-util-gfm-table";
+import { defaultHandlers, type Options, toMarkdown as serialize } from "mdast-util-to-markdown";
 
-import { escapeMarkdown } from "../export/markup.ts";
-import { localPath } from "./addresses.ts";
-import { EMPTY_COMMENT } from "./comments.ts";
-import { parser } from "./markdown.ts";
-import { COMMENT_DEFINITION } from "./omissions.ts";
-import { rewrite, type Rule } from "./rewrite.ts";
+import type { Note } from "./render.ts";
 import { storedBlock } from "./stored-block.ts";
-import { metaOf } from "./syntax.ts";
 
-export interface ParsedNote {
-  /** The Markdown that readers may see, from which `tokens` were parsed. */
-  text: string;
-  tokens: Token[];
-  /** The new address of each image, by its path in the note. */
-  images: Map<string, string>;
-  /** A title that the text doesn't have. */
-  title?: string;
+/** A token with the tokens between it and its closing token. */
+interface Element {
+  token: Token;
+  content: Element[];
 }
 
-/** What precedes the address of an image: in a link, in a link's definition and in HTML. */
-const BEFORE_ADDRESS = /(\]\(\s*|^[ \t>]*\[[^\]\n]+\]:\s*|\bsrc\s*=\s*)/;
-const ADDRESS = /(<[^<>\n]*>|"[^"\n]*"|'[^'\n]*'|(?:[^\s()<>]|\([^\s()]*\))+)/;
+type NodeOf<Type> = Extract<Parents, { type: Type }>;
 
-/** The lines that replace a fence. */
-function fenceLines({ content, info, markup }: Token, lines: string[], follows: string, pictures?: string): string[] {
-  const marker = lines[0].slice(0, lines[0].indexOf(markup));
-  // The parser has removed the comments from the info string.
-  if (pictures === undefined) return [marker + markup + info, ...lines.slice(1)];
-  const indent = marker.replace(/[^\s>]/g, " ");
-  // A line of pictures would continue a paragraph or a table.
-  const gap = marker === indent && /[^\s>]/.test(follows) ? [indent.trimEnd()] : [];
-  return [...gap, marker + pictures, ...storedBlock(content.trimEnd(), metaOf(info) ?? "").map((line) => indent + line)];
+const REFERENCES: Partial<Record<string, string>> = { "<": "&lt;", "&": "&amp;", "%": "&#37;", "=": "&#61;" };
+
+const OPTIONS: Options = {
+  bullet: "-",
+  rule: "-",
+  extensions: [gfmTableToMarkdown({ tablePipeAlign: false }), gfmStrikethroughToMarkdown()],
+  // These would start a comment, a mark or a formula when the file is read as a note.
+  unsafe: [{ character: "%", after: "%" }, { character: "%", before: "\\{" }, { character: "=", after: "=" }, { character: "$" }]
+    .map((pattern) => ({ ...pattern, inConstruct: "phrasing", notInConstruct: ["autolink", "destinationLiteral", "destinationRaw"] })),
+  handlers: {
+    // velog shows the backslash of a line break. Two spaces work everywhere, except in an otherwise empty line.
+    break: (...[node, parent, state, info]: Parameters<typeof defaultHandlers.break>) => {
+      const lineBreak = defaultHandlers.break(node, parent, state, info);
+      return info.before === "\n" ? lineBreak : lineBreak.replace("\\", "  ");
+    },
+    // velog also shows the backslash before these characters.
+    text: (...parts: Parameters<typeof defaultHandlers.text>) => defaultHandlers.text(...parts).replace(/\\./g, (escape) => REFERENCES[escape[1]] ?? escape),
+    html: ({ value }: Html, _, { stack }) => (stack.includes("tableCell") ? value.replaceAll("|", "\\|") : value),
+  },
+  // Without a blank line, a block in a tight list would continue the HTML, table, quote or list above it.
+  join: [({ type }) => (["html", "table", "blockquote", "list"].includes(type) ? 1 : undefined)],
+};
+
+const text = (value: string): Text => ({ type: "text", value });
+const html = (value: string): Html => ({ type: "html", value });
+
+/** markdown-it nests its tokens as mdast nests its nodes, which the types can't know. */
+const parent = <Type extends Parents["type"]>(type: Type, children: RootContent[], fields: Partial<NodeOf<Type>> = {}) => ({ ...fields, type, children }) as NodeOf<Type>;
+
+function toElements(tokens: Token[]): Element[] {
+  const open: Element[][] = [[]];
+  for (const token of tokens) {
+    const element = { token, content: toElements(token.children ?? []) };
+    if (token.nesting < 0) open.pop();
+    else open[open.length - 1].push(element);
+    if (token.nesting > 0) open.push(element.content);
+  }
+  return open[0];
 }
 
-function withImages(text: string, images: Map<string, string>): string {
-  const missing = new Set(images.keys());
-  const addressOf = (path: string) => {
-    missing.delete(path);
-    return images.get(path);
-  };
-  const rules: Rule[] = [
-    { pattern: new RegExp(EMPTY_COMMENT), replace: () => "" },
-    // A stored scenario is the only other comment.
-    { pattern: /<!--/, replace: ({ extendTo }) => void extendTo(/-->/g) },
-    {
-      pattern: /!\[\[([^[\]|#\n]+)[^[\]|\n]*(?:\|([^[\]\n]*))?\]\]/,
-      replace({ groups: [, path, label = ""] }) {
-        const address = addressOf(localPath(encodeURIComponent(path.trim())));
-        return address && `![${escapeMarkdown(label.replace(/(^|\|)\d+(x\d+)?$/, ""))}](${address})`;
-      },
-    },
-    {
-      pattern: new RegExp(BEFORE_ADDRESS.source + ADDRESS.source),
-      replace({ groups: [, before, written] }) {
-        const address = addressOf(localPath(parser.utils.unescapeAll(written.replace(/^[<"']|[>"']$/g, ""))));
-        return address && before + (before.startsWith("src") ? `"${address}"` : address);
-      },
-    },
-  ];
-  const rewritten = rewrite({ text, lines: [] }, rules).text;
-  if (missing.size > 0) throw new Error(`write the image ${[...missing].join(", ")} as ![](path)`);
-  return rewritten;
+const plainText = (node: Nodes): string => ("children" in node ? node.children.map(plainText).join("") : "value" in node ? node.value : " ");
+
+/** Bold text within bold text has no syntax. */
+const bold = (children: RootContent[]) => parent("strong", children.flatMap<RootContent>((child) => (child.type === "strong" ? child.children : child)));
+
+/** Joins neighbouring texts, so that each is escaped in its context, and neighbouring bold texts, whose asterisks would run together. */
+function joined(nodes: RootContent[]): RootContent[] {
+  const result: RootContent[] = [];
+  for (const node of nodes) {
+    const last = result.at(-1);
+    if (last?.type === "text" && node.type === "text") last.value += node.value;
+    else if (last?.type === "strong" && node.type === "strong") last.children.push(...node.children);
+    else if (node.type !== "text" || node.value) result.push(node);
+  }
+  return result;
+}
+
+/** A removed comment leaves spaces at the start or the end of a line, which would be written as character references. */
+function trimmed(nodes: RootContent[]): RootContent[] {
+  const isLineEnd = (index: number) => (nodes[index]?.type ?? "break") === "break";
+  return joined(nodes.map((node, index) => {
+    if (node.type !== "text") return node;
+    const value = node.value.replace(/[ \t]+/g, " ");
+    return text(value.slice(isLineEnd(index - 1) && value.startsWith(" ") ? 1 : 0, isLineEnd(index + 1) && value.endsWith(" ") ? -1 : undefined));
+  }));
+}
+
+/** A removed comment can leave text at the start of the block, or a blank line. Both would be read as Markdown. */
+function htmlBlock(content: string): RootContent[] {
+  if (!/[<&]/.test(content)) return content ? [parent("paragraph", [text(content.replace(/\s+/g, " "))])] : [];
+  const block = /<pre\b/i.test(content) ? content : content.replace(/\n\s*\n/g, "\n");
+  return [html(block.startsWith("<") ? block : `<div>${block}</div>`)];
+}
+
+class Converter {
+  constructor(private readonly breaks: boolean, private readonly figures: Map<Token, string>) {}
+
+  nodes(elements: Element[]): RootContent[] {
+    return joined(elements.flatMap((element) => this.node(element)));
+  }
+
+  private node({ token, content }: Element): RootContent | RootContent[] {
+    const children = this.nodes(content);
+    const attribute = (name: string) => token.attrGet(name)?.toString();
+    switch (token.type) {
+      case "inline":
+        return trimmed(children);
+      case "paragraph_open":
+        return children.length > 0 ? parent("paragraph", children) : [];
+      case "heading_open": {
+        const anchor = token.meta?.hasOwnId ? [html(`<a id="${encodeURI(attribute("id") ?? "")}"></a>`)] : [];
+        return parent("heading", [...anchor, ...children], { depth: Number(token.tag[1]) as Heading["depth"] });
+      }
+      case "blockquote_open":
+        return parent("blockquote", children);
+      case "callout_title_open":
+        return parent("paragraph", [bold(children)]);
+      case "bullet_list_open":
+      case "ordered_list_open": {
+        const spread = content.some((item) => item.content.some(({ token: { type, hidden } }) => type === "paragraph_open" && !hidden));
+        const items = children.map((item) => ({ ...item, spread }));
+        return parent("list", items, { ordered: token.tag === "ol", start: Number(attribute("start") ?? 1), spread });
+      }
+      case "footnote_block_open":
+        return [{ type: "thematicBreak" }, parent("list", children, { ordered: true, spread: false })];
+      case "list_item_open":
+      case "footnote_open":
+        return parent("listItem", children);
+      case "table_open": {
+        const align = content[0].content[0].content.map((cell) => (cell.token.attrGet("style")?.toString().split(":")[1] ?? null) as AlignType);
+        return parent("table", children, { align });
+      }
+      case "tr_open":
+        return parent("tableRow", children);
+      case "th_open":
+      case "td_open":
+        return parent("tableCell", children);
+      case "hr":
+        return { type: "thematicBreak" };
+      case "fence":
+      case "code_block": {
+        const figure = this.figures.get(token);
+        return figure ? parent("paragraph", [html(figure)]) : { type: "code", lang: token.info, value: token.content.replace(/\n$/, "") };
+      }
+      case "html_block":
+        return htmlBlock(token.content.trim());
+      case "html_inline":
+        // The filter has escaped a tag that is shown as text.
+        return token.content.startsWith("<") ? html(token.content) : text(token.content.replaceAll("&lt;", "<").replaceAll("&gt;", ">"));
+      case "strong_open":
+      case "mark_open":
+        return bold(children);
+      case "em_open":
+        return parent("emphasis", children);
+      case "s_open":
+        return parent("delete", children);
+      case "link_open": {
+        const url = attribute("href");
+        return url === undefined ? children : parent("link", children, { url, title: attribute("title") });
+      }
+      case "image":
+        return { type: "image", url: attribute("src") ?? "", title: attribute("title"), alt: children.map(plainText).join("") };
+      case "code_inline":
+        return { type: "inlineCode", value: token.content };
+      case "softbreak":
+        return this.breaks ? { type: "break" } : text(" ");
+      case "hardbreak":
+        return { type: "break" };
+      case "footnote_ref":
+        return text(`[${Number(token.meta?.id) + 1}]`);
+      case "task_box":
+        return text(attribute("checked") === undefined ? "☐" : "☑");
+      case "unsupported":
+        // velog and GitHub draw a formula, unless it is escaped.
+        return /^[$\\]/.test(token.content) && !/<[a-z/!?].*>|\]\(/is.test(token.content) ? html(token.content) : text(token.content);
+      case "text":
+      case "text_special":
+        return text(token.content);
+      default:
+        return children;
+    }
+  }
 }
 
 /** `pictures` has a line of Markdown for each `hw` block. */
-export function toMarkdown({ text, tokens, images, title }: ParsedNote, pictures: string[]): string {
-  // Each line of the text has a list of the lines that replace it.
-  const lines = text.split("\n");
-  const replaced = lines.map((line) => [line]);
-  const left = [...pictures];
-  for (const token of tokens) {
-    if (!token.map) continue;
-    const [start, end] = token.map;
-    const isComment = token.type === "reference_definition" && COMMENT_DEFINITION.test(lines[start]);
-    if (token.type === "fence" || isComment) replaced.fill([], start, end);
-    if (token.type !== "fence") continue;
-    replaced[start] = fenceLines(token, lines.slice(start, end), lines[start - 1] ?? "", metaOf(token.info) === undefined ? undefined : left.shift());
-  }
-  const body = withImages(replaced.flat().join("\n"), images).replace(/^\n+/, "").trimEnd();
-  return `${title ? `# ${escapeMarkdown(title)}\n\n` : ""}${body}\n`;
+export function toMarkdown({ tokens, fences, blocks, breaks }: Note, pictures: string[]): string {
+  const figures = new Map(fences.map((fence, index) => [fence, `${pictures[index]}\n${storedBlock(blocks[index])}`]));
+  return serialize(parent("root", new Converter(breaks, figures).nodes(toElements(tokens))), OPTIONS);
 }

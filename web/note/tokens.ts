@@ -42,7 +42,9 @@ export function nameHeadings(tokens: Token[]): { tag: string; id: string; text: 
   return tokens.flatMap((token, index) => {
     if (token.type !== "heading_open") return [];
     const inline = tokens[index + 1];
-    const id = takeSuffix(inline, /\{#([^\s{}]+)\}$/) ?? slugger.slug(textOf(inline));
+    const ownId = takeSuffix(inline, /\{#([^\s{}]+)\}$/);
+    const id = ownId ?? slugger.slug(textOf(inline));
+    token.meta = { hasOwnId: ownId !== undefined };
     token.attrSet("id", id);
     return { tag: token.tag, id, text: textOf(inline) };
   });
@@ -61,10 +63,14 @@ function replaceAttribute(token: Token, name: string, replace: (value: string) =
   else token.attrSet(name, value);
 }
 
-function checkFence({ info, content, map }: Token, line: number, warn: Reporter): void {
-  if (map && map[1] - map[0] < countLineBreaks(content.replace(/[^\n]$/, "\n")) + 2) warn(line, "unclosedFence");
+export const isUnclosedFence = ({ content, map }: Token): boolean => map !== null && map[1] - map[0] < countLineBreaks(content.replace(/[^\n]$/, "\n")) + 2;
+
+function prepareFence(fence: Token, line: number, warn: Reporter): void {
+  const { info, content } = fence;
+  if (isUnclosedFence(fence)) warn(line, "unclosedFence");
   if (metaOf(info) !== undefined) return;
-  const options = info.trim().replace(/^[^\s:{,]*\s*/, "");
+  [fence.info] = info.trim().split(/[\s:{,]/);
+  const options = info.trim().slice(fence.info.length).trim();
   const [language] = info.trim().split(/\s/);
   if (DRAWN_LANGUAGE.test(language)) warn(line, "shownAsCode", language);
   else if (options) warn(line, "ignored", options);
@@ -75,7 +81,7 @@ function checkFence({ info, content, map }: Token, line: number, warn: Reporter)
 export function prepareToken(token: Token, line: number, { addresses, html, warn }: Context): void {
   switch (token.type) {
     case "fence":
-      return checkFence(token, line, warn);
+      return prepareFence(token, line, warn);
     case "inline": {
       const item = INDENTED_ITEM.exec(token.content);
       return void (item && warn(lineCounter(token.content, line)(item.index + 1), "indentedList"));

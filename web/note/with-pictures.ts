@@ -4,8 +4,10 @@ import type { Player } from "wasm:player";
 
 import { escapeMarkdown } from "../export/markup.ts";
 import { openPlayer } from "../figure/open.ts";
+import { withoutMetadata } from "./image-metadata.ts";
 import type { FigureSource } from "./library.ts";
 import type { Note } from "./render.ts";
+import { toMarkdown } from "./to-markdown.ts";
 
 export interface Painter {
   /** Undefined if the figure has too many steps for a GIF. */
@@ -21,9 +23,9 @@ export class NoteWithPictures {
   /** `name` is that of the Markdown file, without its extension. */
   constructor(private readonly name: string, private readonly module: typeof Player, private readonly painter: Painter) {}
 
-  /** Adds an image of the author once, and returns its new address. */
+  /** Adds an image of the author once, without its metadata, and returns its new address. */
   addImage(path: string, content: Uint8Array): string {
-    const address = this.images.get(path) ?? this.addFile(path.split("/").at(-1) ?? path, content);
+    const address = this.images.get(path) ?? this.addFile(path.split("/").at(-1) ?? path, withoutMetadata(content));
     this.images.set(path, address);
     return address;
   }
@@ -39,7 +41,7 @@ export class NoteWithPictures {
         player.free();
       }
     }
-    this.files.set(`${this.name}.md`, new TextEncoder().encode(note.toMarkdown(pictures)));
+    this.files.set(`${this.name}.md`, new TextEncoder().encode(toMarkdown(note, pictures)));
   }
 
   /** A name that needs no escaping in Markdown, and that no file has on a system that ignores case. */

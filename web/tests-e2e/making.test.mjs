@@ -125,7 +125,7 @@ test("two crashes by hand become a figure with a Korean caption, on a site, in a
   await page.bringToFront();
   await page.locator("[type=file]").first().setInputFiles({ name: archive.name, mimeType: "", buffer: archive.content });
   await page.locator(".cm-line", { hasText: "비공개" }).waitFor({ state: "detached" });
-  assert.equal((await written(page)).trim(), note.replace(" <!-- 비공개 -->", ""));
+  assert.equal((await written(page)).trim(), note.replace("끝. <!-- 비공개 -->", "\n끝."));
 });
 
 test("a caption can't be edited under other settings or at the result, and Escape and Undo take an edit back", async (t) => {

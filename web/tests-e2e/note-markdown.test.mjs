@@ -3,15 +3,31 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 
+import MarkdownIt from "markdown-it";
+import { parse } from "node-html-parser";
 import { tsImport } from "tsx/esm/api";
+
+import { PHOTOS } from "./photos.mjs";
 
 const { renderNote } = await tsImport("../note/render.ts", import.meta.url);
 const { looksLikeNote } = await tsImport("../note/syntax.ts", import.meta.url);
 const { matchFiles } = await tsImport("../write/note/image-files.ts", import.meta.url);
+const { statementsOf } = await tsImport("../figure/statements.ts", import.meta.url);
+const { withoutMetadata } = await tsImport("../note/image-metadata.ts", import.meta.url);
+const { restoreBlocks } = await tsImport("../note/stored-block.ts", import.meta.url);
+const markdown = await tsImport("../note/to-markdown.ts", import.meta.url);
+const { zip } = await tsImport("../note/zip.ts", import.meta.url);
+
+const listed = (problems) => problems.map(({ line, kind }) => `${line} ${kind}`);
 
 function render(text, options) {
   const note = renderNote(text, { name: "file", breaks: false, findImage: (path) => ({ url: `image:${path}`, bytes: 1e6 }), ...options });
-  return { ...note, html: note.toHtml([]).replaceAll("\n", ""), problems: note.problems.map(({ line, kind }) => `${line} ${kind}`) };
+  return { ...note, html: note.toHtml([]).replaceAll("\n", ""), problems: listed(note.problems), errors: listed(note.problems.filter(({ severity }) => severity === "error")) };
+}
+
+function toMarkdown(text, breaks = false) {
+  const note = renderNote(text, { name: "file", breaks, findImage: (path) => ({ url: `images/${path.replace(/.*\/| /g, "")}`, bytes: 1 }) });
+  return markdown.toMarkdown(note, note.blocks.map((_, index) => `![figure](${index}.gif)`));
 }
 
 test("the usual extensions are rendered without a warning", () => {
@@ -72,12 +88,13 @@ test("what is not rendered gets a warning at the author's line", () => {
     ["[^1]: a", 1, "unusedDefinition"],
     ["[주의]: 설명", 1, "unusedDefinition"],
     ["a %%b%%", 1, "percentComment"],
-    ["100%%", 1, "unclosedCommentShown"],
+    ["<script>\na\n</script>", 1, "ignored"],
     [`${">".repeat(101)} a`, 1, "tooDeep"],
   ]) assert.deepEqual(render(before + text).problems, [`${10 + line} ${kind}`], text);
   assert.deepEqual(render("a\nb\nc", { breaks: undefined }).problems, ["1 joinedLines"]);
   assert.deepEqual(render("---\ntitle: [a] b\n---").problems, ["1 frontMatter"]);
   assert.deepEqual(render("---\nsubtitle: a\ndraft: true\n---").problems, ["2 field", "3 draft"]);
+  assert.deepEqual(render("---\ntitle: [a] b\npublish: No\n---").problems, ["1 frontMatter", "3 draft"]);
 });
 
 const COMMENTS = ["%%X%%", "<!--X-->", "{% comment %}X{% endcomment %}", "{%- # X -%}", "{::comment}X{:/}", "{{/* X */}}", "{{< comment >}}X{{< /comment >}}", "{/* X */}"];
@@ -89,18 +106,51 @@ test("comments are never published, and stay in code", () => {
     for (const place of places) {
       for (const content of ["secret", "\nsecret\n\n```hw\nsecret\n```\n\nsecret\n"]) {
         const text = `${place.replace("X", comment.replace("X", content))}\n\npublic`;
-        const { html, title, blocks } = render(text);
-        assert.deepEqual([/secret/.test(html + title), /public/.test(html), blocks], [false, true, []], text);
+        const { html, title, blocks, errors } = render(text);
+        // A `%%` within a line may be a percent sign, so it can't begin or end a comment of several paragraphs.
+        const isUnclear = comment === "%%X%%" && content !== "secret" && !/^[ >]*X$/m.test(place);
+        assert.deepEqual([/secret/.test(html + title), /public/.test(html), blocks, errors.length], [false, !isUnclear, [], Number(isUnclear)], text);
       }
     }
     for (const place of ["`X`", "{.a `} X`", "{{ \\``X`", "``a`\nb X``", "```\nX\n```", "    X", "> ~~~\n> X\n> ~~~", "{% highlight text %}\nX\n{% endhighlight %}"]) {
       assert.ok(render(place.replace("X", comment)).html.includes(comment.replaceAll("<", "&lt;").replaceAll(">", "&gt;")), `${comment} in ${place}`);
     }
   }
-  for (const text of ["%%\nsecret", "<!--\n\nsecret", "\n---\nkey: secret\n---", "[//]: # (secret)", "{% comment %}{% comment %}{% endcomment %}secret{% endcomment %}"]) {
+  for (const text of ["%%\nsecret", "<!--\n\nsecret", "\n---\nkey: secret\n---", "---\n\n# secret\n\n'a key': secret\n---", "+++\n\n[secret]\n+++", "---\u00a0\nkey: secret\n---\u00a0",
+    "[^a]: b[^c]^[secret]\n\n[^c]: secret", "<script>secret</script>", "<style>\n\nsecret\n</style>", "[//]: # (secret)", "{% comment %}{% comment %}{% endcomment %}secret{% endcomment %}"]) {
     assert.equal(render(text).html, "", text);
   }
-  assert.deepEqual(render("%%\n```mermaid\n%% a\n```\nsecret\n%%").problems, ["1 commentEndsInCode"]);
+});
+
+test("text that may or may not be a comment is an error with its line", () => {
+  for (const [text, ...errors] of [
+    ["a\n\nb <!-- secret", "3 unclosedComment"],
+    ["a %% secret\n\nsecret", "1 unclosedComment"],
+    ["{% comment %}\nsecret", "1 unclosedComment"],
+    ["---\ntitle: a %%secret\n---", "2 unclosedComment"],
+    ["a\n\nat 100%% now\n\nb\n\n%%secret%%\n\nc", "3 strayPercent"],
+    ["100%% a %% secret %% b 50%%", "1 strayPercent"],
+    ["a %% b\n\n%%\nsecret\n%%\n\nc %% d", "1 strayPercent"],
+    ["a %% b %%secret%% c %% d", "1 strayPercent"],
+    ["%% a\n\n%% secret %%\n\n%% b", "1 strayPercent"],
+    ["%%\n```mermaid\n%% a\n```\nsecret\n%%", "1 commentEndsInCode"],
+    ["<!-- a <!-- b --> secret -->", "1 commentWithTwoEnds"],
+    ["<!--\nleader --> follower\nsecret\n-->", "1 commentWithTwoEnds"],
+    ["Press ` then %%secret%% and use `acks=all`.", "1 commentInInlineCode"],
+    ["a\nIt`s a typo <!-- secret -->\nand it`s another.", "2 commentInInlineCode"],
+    ["키(`) %%secret%% (`값`)", "1 commentInInlineCode"],
+    ["a\n\n\t%%secret%%\n\n## b\n    c\n    <!-- secret -->\n\n1. d\n\n\t\t%%secret%%", "3 commentInIndentedCode", "7 commentInIndentedCode", "11 commentInIndentedCode"],
+    ["a\n\n```sh\nls\n\n%%secret%%", "3 commentInUnclosedFence"],
+    ["```sh\nls\n\n<!-- secret -->\n\n```sh\nls\n```", "1 commentInUnclosedFence"],
+    ["```\nls\n\n%%secret%%\n\n```\nls\n```", "1 commentInUnclosedFence"],
+    ["a\n[//]: # (secret)", "2 commentInParagraph"],
+    ["---\nnote: secret\n\ntext", "1 unclosedFrontMatter"],
+    ['<p hidden>secret</p>\n\na <b style="display: none">secret</b>', "1 hiddenHtml", "3 hiddenHtml"],
+  ]) assert.deepEqual(render(text).errors, errors, text);
+  for (const text of [
+    "`%%a%%`, `<b><!-- a --></b>`를 `100%%`", "` and ``%%a%%``", "\\` and `%%a%%`", "    printf 100%%\n    echo ${a%%b}", "```xml\n<!-- a -->\n```\n\n```sh\nls",
+    "<!-- a -->\n\nleader --> follower", "a%%b%%c %% d\ne %%", "the <script> tag",
+  ]) assert.deepEqual(render(text).errors, [], text);
 });
 
 /** In each text, the backtick opens no code span that reaches X. */
@@ -108,7 +158,7 @@ const LONE_BACKTICKS = [
   "> [!note] The ` key\n> X", "> > [!tip]- `\n> > X", "> [!a`] X", '[a](https://example.org "`") X', "[a](https://example.org/`) X", '![a](a.png "`") X',
   "<https://example.org/`> X", '<b title="`">a</b> X', "[[a`b]] X", "![[a.png|`]] X", "\\(a_`\\) X", "a[^`] b\n\n[^`]: X", "a^[b^[c]] [[`]] X",
   '# [a](b "`") X', '[a](b "`") X\n===', '- a\n\t- [a](b "`")\n\tX', '|a|b|\n|-|-|\n|`|\\| [a](b "`") X|', '![[a](b "`") X](a.png)', 'a^[[a](b "`") X]',
-  "%% ` %% X", "a <!-- ` --> X", "%%\n\n` %% X", "|a|b|\n|-|-|\n|%%`|%%|X|", "\\` X",
+  "%% ` %% X", "a <!-- ` --> X", "%%\n\n` %%\nX", "|a|b|\n|-|-|\n|%%`|%%|X|", "\\` X",
 ];
 
 test("a lone backtick neither publishes a comment nor removes one from code", () => {
@@ -133,7 +183,7 @@ test("comments are left out of titles, attributes and tags", () => {
   for (const place of places) {
     for (const comment of COMMENTS) {
       const text = `${place.replace("X", comment.replace("X", "secret"))}\n\npublic`;
-      const note = JSON.stringify(render(text));
+      const note = JSON.stringify({ ...render(text), markdown: toMarkdown(text) });
       assert.deepEqual([/secret/.test(note), /public/.test(note)], [false, true], text);
     }
   }
@@ -157,31 +207,65 @@ test("images with one name are told apart only by their folders", () => {
   assert.deepEqual(matchFiles(paths, [{ name: "1.png" }]), { matches: new Map(), ambiguous: ["1.png"], others: [] });
 });
 
-const { restoreBlocks } = await tsImport("../note/stored-block.ts", import.meta.url);
-
-function toMarkdown(text) {
-  const note = renderNote(text, { name: "file", breaks: false, findImage: (path) => ({ url: `images/${path.replace(/.*\/| /g, "")}`, bytes: 1 }) });
-  return note.toMarkdown(note.blocks.map((_, index) => `![figure](${index}.gif)`));
-}
-
 test("Markdown with pictures has no private text, and names its own copies of the images", () => {
   for (const [text, expected] of [
-    ["---\ntitle: a*\nsecret: b\n---\nc <!-- d --> e %%f%%\n\n<!--\n```hw\nscenario g\n```\n-->\n\n[//]: # (h)\n", "# a\\*\n\nc  e"],
-    ["```js <!-- a -->\n<!-- b --> ![](c.png)\n```", "```js\n<!-- b --> ![](c.png)\n```"],
+    ["---\ntitle: a*\nsecret: b\n---\nc <!-- d --> e %%f%%\n\n<!--\n```hw\nscenario g\n```\n-->\n\n[//]: # (h)\n", "# a\\*\n\nc e"],
+    ["```js title=a <!-- a -->\n<!-- b --> ![](c.png)\n```", "```js\n<!-- b --> ![](c.png)\n```"],
     ['![a](<../b c.png> "d") ![](e%20f.png?1) `![](e%20f.png)`', '![a](images/bc.png "d") ![](images/ef.png) `![](e%20f.png)`'],
-    ["![[a b.png|300]] <img width=9 src='/c.png'> ![d][e]\n\n[e]: f(1).png", '![](images/ab.png) <img width=9 src="images/c.png"> ![d][e]\n\n[e]: images/f(1).png'],
+    ["![[a b.png|300]] <img width=9 src='/c.png'> ![d][e]\n\n[e]: f(1).png", '![](images/ab.png) <img width="9" src="images/c.png"> ![d](images/f\\(1\\).png)'],
     ["![](https://example.org/a.png) [b](c.png)", "![](https://example.org/a.png) [b](c.png)"],
+    ["a %%[^1] [b][c]%%\n\n[^1]: secret\n\n[c]: https://example.org/secret", "a"],
+    ["| a | b |\n|:-:|---|\n| ![[c.png\\|100]] | `d\\|e` | secret |", "| a | b |\n| :-: | - |\n| ![](images/c.png) | `d\\|e` |"],
+    ['```hw title="secret" side=2\n# secret\nscenario a # secret\n```', "![figure](0.gif)\n<!-- highwater: hw side=2\nscenario a\n-->"],
   ]) {
     assert.equal(toMarkdown(text), `${expected}\n`);
   }
 });
 
+test("Markdown with pictures has only the syntax that velog, GitHub and Notion share", () => {
+  for (const [text, expected] of [
+    ["==a== ==**b** c== **리더(leader)**는", "**a** **b c** **리더(leader)**&#xB294;"],
+    ["[[#A b]] [[Secret note|c]] [[d]]\n\n# A b {#e}", '[A b](#a-b) c d\n\n# <a id="e"></a>A b'],
+    ["a^[b] c[^d]\n\n[^d]: e", "a\\[1] c\\[2]\n\n---\n\n1. b\n2. e"],
+    ["> [!tip]- Title\n> a\n\n> [!NOTE]", "> **Title**\n>\n> a\n\n> **Note**"],
+    ["- [x] a\n- [ ] b\n  3. c\n\n<!-- -->\n\n7. ~~d~~", "- ☑ a\n- ☐ b 3. c\n\n7. ~~d~~"],
+    ["a\nb\\\nc", "a b  \nc"],
+    ["List<String> \\%\\%a \\=\\=b $5 $x_1$", "List&lt;String> &#37;%a &#61;=b \\$5 $x_1$"],
+    ["<!-- a --> 1. b", "1\\. b"],
+  ]) {
+    assert.equal(toMarkdown(text), `${expected}\n`);
+  }
+  assert.equal(toMarkdown("a\nb", true), "a  \nb\n");
+});
+
+test("a `#` within a text or a word of a scenario is not a comment", () => {
+  const statements = ['say "a # \\" # b"', "say “a \" # b”", "produce a#1", "", "# User actions", "set a="];
+  assert.equal(statementsOf(`# c\n${statements[0]}# c\n  # c\n${statements[1]} # "c"\n${statements.slice(2).join("\n")}# c`), statements.join("\n"));
+});
+
+test("a photo loses its metadata, and keeps its orientation and the encoding of its colors", () => {
+  const rotated = Buffer.from("4d4d002a000000080001011200030000000100060000", "hex");
+  const inSvg = Buffer.from(`<svg><!-- PRIVATE --><metadata>PRIVATE</metadata><image href="data:image/png;base64,${PHOTOS["photo.png"].toString("base64")}"/>한글</svg>`);
+  const clean = (image) => Buffer.from(withoutMetadata(image));
+  for (const [name, photo] of Object.entries({ ...PHOTOS, "two.jpg": Buffer.concat([PHOTOS["photo.jpg"], PHOTOS["photo.jpg"]]) })) {
+    assert.deepEqual([photo.includes("PRIVATE"), clean(photo).includes("PRIVATE"), clean(photo).includes(rotated)], [true, false, /jpg|png|webp/.test(name)], name);
+  }
+  assert.ok(clean(PHOTOS["cmyk.jpg"]).includes("Adobe"));
+  assert.equal(clean(inSvg).toString(), `<svg><image href="data:image/png;base64,${clean(PHOTOS["photo.png"]).toString("base64")}"/>한글</svg>`);
+});
+
+test("an archive's entries are files made on Unix, whose Korean names `unzip` keeps", () => {
+  const archive = Buffer.from(zip(new Map([["복제.md", new Uint8Array(1)]])));
+  const entry = archive.indexOf("PK\x01\x02");
+  assert.deepEqual([archive[entry + 5], archive.readUInt16LE(entry + 40)], [3, 0o100644]);
+});
+
 test("a stored figure is invisible, and becomes its block again", () => {
   const block = ["````hw scene=2", "scenario a", "", 'say "--> --!> &gt; &nbsp; ``` %%b%% <!-- ![](c.png)"', "&nbsp;", "````"];
-  for (const [first, others] of [["", ""], ["> ", "> "], ["- ", "  "], ["> 1. ", ">    "]]) {
+  for (const [first, others] of [["", ""], ["> ", "> "], ["- ", "  "], ["> 1. ", ">    "], ["- > - ", "  >   "]]) {
     const text = `Before.\n\n${block.map((line, index) => ((index === 0 ? first : others) + line).trimEnd()).join("\n")}\n\nAfter.\n`;
     const exported = toMarkdown(text);
-    assert.equal(render(exported).html.replace(/<[^<>]*>/g, ""), "Before.After.", exported);
+    assert.equal(parse(new MarkdownIt({ html: true }).render(exported)).text.replace(/\s/g, ""), "Before.After.", exported);
     assert.equal(restoreBlocks(exported), text);
     assert.equal(restoreBlocks(exported, true).split("\n").length, exported.split("\n").length);
   }

@@ -16,7 +16,7 @@ const EXPORTS = { ".": "index", "./elements": "elements", "./remark": "remark", 
 
 const DEPENDENCIES = [
   "fflate", "github-slugger", "highlight.js", "markdown-it", "markdown-it-cjk-friendly", "markdown-it-footnote", "markdown-it-mark", "mdast-util-from-markdown",
-  "smol-toml", "xss", "yaml",
+  "mdast-util-gfm-strikethrough", "mdast-util-gfm-table", "mdast-util-to-markdown", "picscrub", "smol-toml", "xss", "yaml",
 ] as const;
 
 const dependencies = Object.fromEntries(DEPENDENCIES.map((name) => [name, `^${tools.devDependencies[name]}`]));
