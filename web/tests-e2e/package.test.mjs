@@ -2,6 +2,7 @@
 
 import "./package/api.mjs";
 import "./package/command.mjs";
+import "./package/files.mjs";
 import "./package/html.mjs";
 import "./package/plugins.mjs";
 import "./package/publishing.mjs";

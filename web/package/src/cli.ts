@@ -1,8 +1,9 @@
 #!/usr/bin/env node
 // The package's `highwater` command.
 
-import { existsSync, mkdirSync, readFileSync, statSync, writeFileSync } from "node:fs";
-import { dirname, extname, join } from "node:path";
+import { existsSync, statSync } from "node:fs";
+import { extname, join } from "node:path";
+import { fileURLToPath } from "node:url";
 import { parseArgs } from "node:util";
 
 import { blogScriptName, skinSnippet } from "../../export/blog.ts";
@@ -12,10 +13,13 @@ import type { Attributes } from "./attributes.ts";
 import { type Block, locate } from "./blocks.ts";
 import { compile, type CompiledFigure, type CompileOptions } from "./compile.ts";
 import { ScenarioError } from "./error.ts";
-import { notePage, scenarioPage } from "./html.ts";
-import { EXIT, printable, replace, report, writeNew } from "./output.ts";
+import { readInput } from "./files.ts";
+import { isOwnPage, notePage, scenarioPage } from "./html.ts";
+import type { NoteChoices } from "./note.ts";
+import { EXIT, printable, report, save } from "./output.ts";
 import { readSources, type Source } from "./sources.ts";
 import type { Problem } from "./types.ts";
+import { WriteError } from "./write.ts";
 
 const USAGE = `Check and draw Kafka replication scenarios
 
@@ -50,10 +54,18 @@ Options of html:
       --no-breaks       Join the lines of a paragraph
       --moment, --scene, --side, --settings, --before, --lang, --theme  As for render
 
-Options of markdown and blog-script:
-  -o, --output FOLDER   By default NOTE-with-pictures, or this folder for the script; NAME.zip packs a note
-      --force           Replace existing files
-      --narrow, --lang  As for render
+Options of markdown:
+  -o, --output FOLDER   By default NOTE-with-pictures; NAME.zip packs the files
+      --narrow, --lang, --breaks, --no-breaks  As for render and html
+
+Option of blog-script:
+  -o, --output FOLDER   By default the current folder
+
+Option of every command that writes:
+      --force           Replace a file that would be kept, and export a note that is marked as unpublished
+
+Without --force, render and html replace only a file that -o names or that Highwater wrote,
+and markdown and blog-script replace none. No command replaces its own input.
 
 Exit codes: 0 success, 1 a check failed or a script ended early, 2 bad input, 3 unwritable output.`;
 
@@ -66,13 +78,24 @@ const FIGURE_OPTIONS = {
   before: { type: "string" },
   lang: { type: "string" },
   theme: { type: "string" },
+  force: { type: "boolean" },
 } as const;
+
+const BREAK_OPTIONS = { breaks: { type: "boolean" }, "no-breaks": { type: "boolean" } } as const;
 
 const RENDER_OPTIONS = { ...FIGURE_OPTIONS, "out-dir": { type: "string" }, animated: { type: "boolean" }, narrow: { type: "boolean" } } as const;
 
-const HTML_OPTIONS = { ...FIGURE_OPTIONS, controls: { type: "string" }, breaks: { type: "boolean" }, "no-breaks": { type: "boolean" } } as const;
+const HTML_OPTIONS = { ...FIGURE_OPTIONS, ...BREAK_OPTIONS, controls: { type: "string" } } as const;
 
-const MARKDOWN_OPTIONS = { output: FIGURE_OPTIONS.output, lang: FIGURE_OPTIONS.lang, narrow: { type: "boolean" }, force: { type: "boolean" } } as const;
+const MARKDOWN_OPTIONS = { ...BREAK_OPTIONS, output: FIGURE_OPTIONS.output, lang: FIGURE_OPTIONS.lang, force: FIGURE_OPTIONS.force, narrow: { type: "boolean" } } as const;
+
+/** Whether a text is a picture that Highwater wrote. A drawing program that saves one changes its first tag. */
+const isOwnPicture = (text: string) => /^<svg xmlns="[^"]+" viewBox="[^<>]* class="stage diagram"/.test(text);
+
+function chosenBreaks(breaks?: boolean, joinsLines?: boolean): boolean | undefined {
+  if (breaks && joinsLines) throw new Error("--breaks and --no-breaks exclude each other");
+  return joinsLines ? false : breaks;
+}
 
 /** Reports the warnings and errors of a block, and returns its figure if it has no errors. */
 function compileBlock(block: Block, file: string, options: CompileOptions): CompiledFigure | undefined {
@@ -107,7 +130,7 @@ function check(args: string[]): void {
 
 function render(args: string[]): void {
   const { positionals, values } = parseArgs({ args, allowPositionals: true, options: RENDER_OPTIONS });
-  const { output, "out-dir": folder, animated, narrow, ...overrides } = values;
+  const { output, "out-dir": folder, animated, narrow, force, ...overrides } = values;
   if (output && folder) throw new Error("--output and --out-dir exclude each other");
   if (animated && overrides.scene) throw new Error("--scene and --animated exclude each other");
   if (animated && overrides.moment) throw new Error("--moment and --animated exclude each other");
@@ -118,11 +141,11 @@ function render(args: string[]): void {
   if (passed.length === 0) throw new Error(`no scenarios found in ${positionals.join(", ")}`);
   if (folder) {
     checkOutputsDiffer(passed);
-    for (const source of passed) save(join(folder, source.output), source.picture.svg);
+    save(new Map(passed.map((source) => [join(folder, source.output), source.picture.svg])), force ?? isOwnPicture);
   } else if (passed.length > 1) {
     throw new Error(`found ${passed.length} scenarios; use --out-dir FOLDER`);
   } else if (output) {
-    save(output, passed[0].picture.svg);
+    save(new Map([[output, passed[0].picture.svg]]), true);
   } else {
     process.stdout.write(passed[0].picture.svg);
   }
@@ -138,34 +161,32 @@ function checkOutputsDiffer(sources: Source[]): void {
   }
 }
 
-function save(path: string, svg: string): void {
-  mkdirSync(dirname(path), { recursive: true });
-  writeFileSync(path, svg);
-  console.log(printable(path));
-}
-
-async function writeNote(file: string, output: string, overrides: Attributes, breaks?: boolean): Promise<void> {
+/** Reports every problem, and returns the page of a note without errors. */
+async function pageOfNote(file: string, overrides: Attributes, choices: NoteChoices): Promise<string | undefined> {
   const { readNote } = await import("./note.ts");
-  const note = readNote(file, breaks);
-  if (!note) return;
+  const note = readNote(file, choices);
+  if (!note) return undefined;
   const lang = overrides.lang ?? note.lang;
   const figures = note.blocks.flatMap((block) => compileBlock(block, file, { defaults: { lang: lang.startsWith("ko") ? "ko" : "en" }, overrides }) ?? []);
-  if (!process.exitCode) replace(output, notePage(note, lang, figures));
+  return process.exitCode ? undefined : notePage(note, lang, figures);
+}
+
+function pageOfScenario(name: string, overrides: Attributes): string | undefined {
+  const { passed } = compileAll([name], { overrides });
+  return process.exitCode ? undefined : scenarioPage(passed[0], passed[0].attributes);
 }
 
 async function html(args: string[]): Promise<void> {
-  const { positionals, values: { output, breaks, "no-breaks": joinsLines, ...overrides } } = parseArgs({ args, allowPositionals: true, options: HTML_OPTIONS });
+  const { positionals, values: { output, breaks, "no-breaks": joinsLines, force, ...overrides } } = parseArgs({ args, allowPositionals: true, options: HTML_OPTIONS });
   const [name] = positionals;
   if (positionals.length !== 1 || statSync(name, { throwIfNoEntry: false })?.isDirectory()) {
     throw new Error("expected one Markdown file, .hw file or library scenario");
   }
   const path = output ?? `${name.slice(0, name.length - extname(name).length)}.html`;
   if (!/\.html?$/i.test(path)) throw new Error(`${path}: expected a .html file`);
-  if (breaks && joinsLines) throw new Error("--breaks and --no-breaks exclude each other");
-  if (isMarkdown(name) && existsSync(name)) return writeNote(name, path, overrides, joinsLines ? false : breaks);
-  const { passed } = compileAll([name], { overrides });
-  if (process.exitCode) return;
-  replace(path, scenarioPage(passed[0], passed[0].attributes));
+  const choices = { breaks: chosenBreaks(breaks, joinsLines), force };
+  const page = isMarkdown(name) && existsSync(name) ? await pageOfNote(name, overrides, choices) : pageOfScenario(name, overrides);
+  if (page) save(new Map([[path, page]]), force ?? (output !== undefined || isOwnPage));
 }
 
 async function markdown(args: string[]): Promise<void> {
@@ -173,7 +194,7 @@ async function markdown(args: string[]): Promise<void> {
   const [file] = positionals;
   if (positionals.length !== 1 || !isMarkdown(file)) throw new Error("expected one Markdown file");
   const { writeMarkdown } = await import("./markdown.ts");
-  await writeMarkdown(file, values, (block, lang) => compileBlock(block, file, { defaults: { lang } }));
+  await writeMarkdown(file, { ...values, breaks: chosenBreaks(values.breaks, values["no-breaks"]) }, (block, lang) => compileBlock(block, file, { defaults: { lang } }));
 }
 
 function blogScript(args: string[]): void {
@@ -181,14 +202,14 @@ function blogScript(args: string[]): void {
   const { values } = parseArgs({ args, options: { output, lang, force } });
   if (values.lang !== "ko" && values.lang !== "en") throw new Error("expected --lang ko or --lang en");
   const name = blogScriptName(values.lang);
-  writeNew(new Map([[join(values.output ?? ".", name), readFileSync(new URL(`../assets/${name}`, import.meta.url))]]), values.force);
-  if (!process.exitCode) console.log(`\nUpload this file to your skin, and paste these lines before </head>:\n\n${skinSnippet(values.lang)}`);
+  save(new Map([[join(values.output ?? ".", name), readInput(fileURLToPath(new URL(`../assets/${name}`, import.meta.url)))]]), values.force ?? false);
+  console.log(`\nUpload this file to your skin, and paste these lines before </head>:\n\n${skinSnippet(values.lang)}`);
 }
 
 function assets(args: string[]): void {
-  const { positionals } = parseArgs({ args, allowPositionals: true });
+  const { positionals, values } = parseArgs({ args, allowPositionals: true, options: { force: FIGURE_OPTIONS.force } });
   if (positionals.length !== 1) throw new Error("expected one folder, such as public/highwater");
-  copyAssets(positionals[0]);
+  copyAssets(positionals[0], values);
   console.log(printable(`copied to ${positionals[0]}; load figure.js from there`));
 }
 
@@ -209,6 +230,6 @@ process.stdout.on("error", (error: NodeJS.ErrnoException) => {
 });
 
 main(process.argv.slice(2)).catch((error: unknown) => {
-  // Read errors are reported where they happen, so a failed system call here was a write.
-  report(error, error instanceof Error && "syscall" in error ? EXIT.notWritten : EXIT.badInput);
+  // Read errors are reported where they happen, so a failed system call here was about an output.
+  report(error, error instanceof WriteError || (error instanceof Error && "syscall" in error) ? EXIT.notWritten : EXIT.badInput);
 });

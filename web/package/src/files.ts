@@ -8,10 +8,26 @@ import { isMarkdown } from "../../note/syntax.ts";
 
 const MAX_MEGABYTES = 16;
 
+/** The files that were read. An inode is the same under every link and spelling of a path. */
+const inputs = new Set<string>();
+
+function identityOf(path: string): string {
+  const { dev, ino } = statSync(path, { bigint: true });
+  return `${dev}:${ino}`;
+}
+
+export const isInput = (path: string): boolean => inputs.has(identityOf(path));
+
+/** Reads a file, which `writeFiles` will then not replace. */
+export function readInput(path: string): Buffer {
+  inputs.add(identityOf(path));
+  return readFileSync(path);
+}
+
 /** The text of a UTF-8 or UTF-16 file, without a byte order mark and with `\n` between lines. */
 export function readText(path: string): string {
   if (statSync(path).size > MAX_MEGABYTES * 1e6) throw new Error(`${path}: larger than ${MAX_MEGABYTES} MB`);
-  const bytes = readFileSync(path);
+  const bytes = readInput(path);
   const encoding = encodingOf(bytes);
   const text = normalizeLines(new TextDecoder(encoding).decode(bytes));
   // UTF-32 decodes as UTF-16 with NULs, in which no block would be found.

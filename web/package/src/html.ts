@@ -3,7 +3,7 @@
 import { existsSync, readFileSync } from "node:fs";
 
 import { figureWithPoster, singleFile } from "../../export/html.ts";
-import { RUNTIME_ASSET, RUNTIME_PREFIX } from "../../export/runtime.ts";
+import { RUNTIME_ASSET, RUNTIME_ID, RUNTIME_PREFIX } from "../../export/runtime.ts";
 import type { Note } from "../../note/render.ts";
 import { NOTE_CSS } from "../../note/style.ts";
 import { languageOf } from "../../note/syntax.ts";
@@ -16,6 +16,9 @@ function readRuntime(): string {
   const script = readFileSync(new URL(`../assets/${RUNTIME_ASSET}`, import.meta.url), "utf8");
   return JSON.parse(script.trim().slice(RUNTIME_PREFIX.length)) as string;
 }
+
+/** Whether a text is a page that Highwater wrote. */
+export const isOwnPage = (text: string): boolean => text.includes(`<script id="${RUNTIME_ID}">`);
 
 export function notePage({ title, toHtml }: Note, lang: string, figures: CompiledFigure[]): string {
   const body = toHtml(figures.map(({ text, attributes, picture }) => figureWithPoster(text, attributes, picture)));

@@ -1,12 +1,14 @@
 // Finds and reads a note's local images.
 
-import { existsSync, readFileSync, statSync } from "node:fs";
+import { existsSync, statSync } from "node:fs";
 import { basename, dirname, extname, join, resolve, sep } from "node:path";
 import { fileURLToPath } from "node:url";
 
 import { MAX_IMAGE_MEGABYTES } from "../../note/addresses.ts";
+import { withoutMetadata } from "../../note/image-metadata.ts";
 import type { NoteOptions } from "../../note/render.ts";
 import { imageExtensions, imageType } from "../../note/syntax.ts";
+import { readInput } from "./files.ts";
 import { attachmentFinder } from "./vault.ts";
 
 /** Generators publish the contents of these folders at the top of a site. */
@@ -27,7 +29,7 @@ const withStaticFolders = (roots: string[]) => roots.flatMap((root) => STATIC_FO
 /** Gives an image its address in the output. */
 export type ImageAddress = (path: string, content: Buffer, type: string) => string;
 
-export const dataUrl: ImageAddress = (_, content, type) => `data:${type};base64,${content.toString("base64")}`;
+export const dataUrl: ImageAddress = (_, content, type) => `data:${type};base64,${Buffer.from(withoutMetadata(content)).toString("base64")}`;
 
 export function imageFinder(note: string, vault: string | undefined, address: ImageAddress): NoteOptions["findImage"] {
   const folder = dirname(resolve(note));
@@ -57,6 +59,6 @@ export function imageFinder(note: string, vault: string | undefined, address: Im
     if (!type) throw new Error(`expected one of ${imageExtensions()}`);
     const bytes = statSync(path).size;
     if (bytes > MAX_IMAGE_MEGABYTES * 1e6) throw new Error(`larger than ${MAX_IMAGE_MEGABYTES} MB`);
-    return { url: address(path.replaceAll(sep, "/"), readFileSync(path), type), bytes };
+    return { url: address(path.replaceAll(sep, "/"), readInput(path), type), bytes };
   };
 }

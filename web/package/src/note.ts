@@ -3,6 +3,7 @@
 import { basename, extname } from "node:path";
 
 import words from "../../../crates/phrase/words/note/en.json" with { type: "json" };
+import { cleanDataUrls } from "../../note/image-metadata.ts";
 import { describeProblem } from "../../note/problems.ts";
 import { type Note, renderNote } from "../../note/render.ts";
 import { restoreBlocks } from "../../note/stored-block.ts";
@@ -12,8 +13,14 @@ import { dataUrl, type ImageAddress, imageFinder } from "./images.ts";
 import { EXIT, report } from "./output.ts";
 import { keepsLineBreaks, vaultOf } from "./vault.ts";
 
+export interface NoteChoices {
+  breaks?: boolean;
+  /** Whether a note that is marked as unpublished is exported. */
+  force?: boolean;
+}
+
 /** Reports the note's problems. Undefined if the file can't be read. */
-export function readNote(path: string, breaks: boolean | undefined, address: ImageAddress = dataUrl): Note | undefined {
+export function readNote(path: string, { breaks, force }: NoteChoices, address: ImageAddress = dataUrl): Note | undefined {
   let note;
   try {
     const vault = vaultOf(path);
@@ -22,6 +29,7 @@ export function readNote(path: string, breaks: boolean | undefined, address: Ima
       isInVault: vault !== undefined,
       breaks: breaks ?? (vault ? keepsLineBreaks(vault) : undefined),
       findImage: imageFinder(path, vault, address),
+      cleanDataUrl: cleanDataUrls,
     });
   } catch (error) {
     return void report(error, EXIT.badInput);
@@ -32,5 +40,6 @@ export function readNote(path: string, breaks: boolean | undefined, address: Ima
     const message = (isError ? "" : "warning: ") + describeProblem(problem, words.problems);
     report(new ScenarioError([{ line: problem.line, message }], path), isError ? EXIT.badInput : 0);
   }
+  if (!force && note.problems.some(({ kind }) => kind === "draft")) report(`${path}: not exported, because it is marked as unpublished; export it with --force`, EXIT.badInput);
   return note;
 }

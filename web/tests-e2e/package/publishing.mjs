@@ -33,7 +33,7 @@ test("markdown writes a picture for each figure and side, overwrites nothing una
   const refused = command("markdown", "글/노트.md");
   assert.deepEqual([refused.status, refused.stdout], [3, ""]);
   assert.match(refused.stderr, /exists.*--force/);
-  assert.match(command("markdown", "글/노트.md", "-o", "글", "--force").stderr, /is the note itself/);
+  assert.match(command("markdown", "글/노트.md", "-o", "글", "--force").stderr, /is an input of this command/);
   assert.equal(read("글/노트.md").toString(), note);
 
   assert.equal(command("check", "글/노트-with-pictures/노트.md").stdout, "2 passed, 0 failed\n");
