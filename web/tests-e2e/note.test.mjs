@@ -7,8 +7,11 @@ import { join } from "node:path";
 import { test } from "node:test";
 import { pathToFileURL } from "node:url";
 
-import { download, SETUP, WRITE, written } from "./author.mjs";
+import { unzipSync } from "fflate";
+
+import { download, SETUP, WRITE, write, written } from "./author.mjs";
 import { useBrowser } from "./browser.mjs";
+import { embeddedImages, PHOTO_NOTE, PHOTOS } from "./photos.mjs";
 
 const [policy] = /^default-src .*/m.exec(readFileSync(new URL("../../docs/embedding.md", import.meta.url), "utf8"));
 const { open } = useBrowser(WRITE);
@@ -133,11 +136,74 @@ test("an image that can't be stored is reported, and can still be saved", async 
   await paste(page, "# Note\n\nText");
   await openFiles(page, { "a b.svg": IMAGE });
   await shows(page, "[role=alert]", "images are not saved");
+  assert.equal(await page.getByTestId("save-state").textContent(), "Not saved");
   await showsImage(page);
   const mayLeave = () => page.evaluate(() => dispatchEvent(new Event("beforeunload", { cancelable: true })));
   assert.equal(await mayLeave(), false);
   assert.deepEqual(await download(page, "Save images"), { name: "a-b.svg", content: Buffer.from(IMAGE) });
   assert.equal(await mayLeave(), true);
+});
+
+test("a note is not called saved before its images are, and keeps an image that only a comment names", async (t) => {
+  const { page } = await open(t, { pool: null });
+  await paste(page, "# Note\n\nText");
+  await shows(preview(page), "p", "Text");
+  // A transaction that stays open makes the page's own wait.
+  await page.evaluate(() => new Promise((resolve) => {
+    const request = indexedDB.open("highwater");
+    request.onupgradeneeded = () => request.result.createObjectStore("images");
+    request.onsuccess = () => {
+      const store = request.result.transaction("images", "readwrite").objectStore("images");
+      const hold = () => self.isReleased || (store.count().onsuccess = hold);
+      resolve(hold() && undefined);
+    };
+  }));
+  await openFiles(page, { "a b.svg": IMAGE, "mine.md": "Mine %%![[a b.svg|9]]%%" });
+  await shows(preview(page), "p", "Mine");
+  const mayLeave = () => page.evaluate(() => dispatchEvent(new Event("beforeunload", { cancelable: true })));
+  assert.deepEqual([await page.getByTestId("save-state").textContent(), await mayLeave()], ["Saving…", false]);
+  await page.evaluate(() => (self.isReleased = true));
+  await shows(page, "[data-testid=save-state]", /^Saved/);
+  await page.reload();
+  await write(page, "Mine ![[a b.svg|9]]");
+  await showsImage(page);
+});
+
+test("an unclear comment stops both exports at its line, and a draft is saved only on request", async (t) => {
+  const { page } = await open(t);
+  const downloads = [];
+  page.on("download", (file) => downloads.push(file.suggestedFilename()));
+  await paste(page, "# Note\n\nText");
+  for (const [text, message] of [["# Note\n\nPress ` then %%secret%% and `a`.", "Fix the error in line 3"], ["---\ndraft: true\n---\nText", "as unpublished"]]) {
+    await write(page, text);
+    for (const name of ["Save HTML", "Save with pictures"]) {
+      await page.getByTestId("notice").getByRole("button", { name: "Dismiss" }).click();
+      await page.getByRole("button", { name }).click();
+      await shows(page, ".banner", message);
+    }
+  }
+  await download(page, "Save anyway");
+  assert.deepEqual(downloads, ["note.zip"]);
+});
+
+test("exported photos have no metadata, and are shown as in the preview", async (t) => {
+  const { page } = await open(t, { pool: null });
+  await openFiles(page, { ...PHOTOS, "photos.md": PHOTO_NOTE });
+  await shows(page, ".problems", "No problems");
+  await preview(page).locator("img[src^=data]").nth(6).waitFor();
+  const drawn = (shown) => shown.locator("main img").evaluateAll((images) => Promise.all(images.map(async (image) => {
+    await image.decode();
+    const context = new OffscreenCanvas(16, 16).getContext("2d");
+    context.drawImage(image, 0, 0);
+    return `${image.naturalWidth}×${image.naturalHeight} ${context.getImageData(0, 0, 16, 16).data.join()}`;
+  })));
+  const expected = await drawn(preview(page));
+  assert.match(expected.at(-1), /^8×16/);
+  const { "photos.md": markdown, ...files } = unzipSync((await download(page, "Save with pictures")).content);
+  const saved = await openSaved(t, page);
+  assert.deepEqual(await drawn(saved), expected);
+  const images = [...embeddedImages(await saved.content()), ...embeddedImages(Buffer.from(markdown).toString()), ...Object.values(files)];
+  assert.deepEqual(images.map((image) => Buffer.from(image).includes("PRIVATE")), new Array(14).fill(false));
 });
 
 test("the picker finds figures by the terms of study notes, and shows their pictures", async (t) => {

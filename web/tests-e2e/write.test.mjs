@@ -2,8 +2,9 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { inflateSync } from "node:zlib";
 
-import { download, SETUP, template, WRITE, write, written } from "./author.mjs";
+import { copy, download, SETUP, template, WRITE, write, written } from "./author.mjs";
 import { assertAccessible } from "./axe.mjs";
 import { useBrowser } from "./browser.mjs";
 
@@ -81,20 +82,71 @@ test("the playground's actions and settings open as text, and so does the old ad
   }
 });
 
-test("two tabs keep their own texts through a reload", async (t) => {
+test("an idle tab shows the newer work of another tab, and stores nothing", async (t) => {
   const { page } = await open(t, { expectProblems: true });
   await write(page, "# first");
   const other = await page.context().newPage();
   await other.goto(page.url());
   assert.equal(await written(other), "# first");
   await write(other, "# second");
-  await shows(page, ".banner", "separate drafts");
-  await Promise.all([page.reload(), other.reload()]);
-  assert.deepEqual([await written(page), await written(other)], ["# first", "# second"]);
+  const entries = await other.evaluate(() => ({ ...localStorage }));
+  await shows(page, ".banner", "changed in another tab");
+  await other.close();
+  assert.deepEqual([await written(page), await page.evaluate(() => ({ ...localStorage }))], ["# second", entries]);
+  await page.goto(new URL("write.html?lang=en", page.url()).href);
+  assert.equal(await written(page), "# second");
   await page.getByRole("button", { name: "Delete" }).click();
-  assert.deepEqual(await stored(page), ["# second"]);
+  assert.ok(!(await stored(page)).includes("# second"));
   await page.getByRole("button", { name: "Undo" }).click();
-  assert.deepEqual((await stored(page)).sort(), ["# first", "# second"]);
+  assert.ok((await stored(page)).includes("# second"));
+});
+
+test("a caption is stored while it is typed, and Escape takes it back", async (t) => {
+  const { page } = await open(t);
+  const text = `${SETUP}say "Old."`;
+  await write(page, text);
+  for (const leave of [() => page.keyboard.press("Escape"), () => page.reload()]) {
+    assert.deepEqual(await stored(page), [text]);
+    await page.locator(".say", { hasText: "Old." }).click();
+    await page.getByRole("textbox", { name: "caption" }).fill("New.");
+    assert.match((await stored(page)).join(), /say "New."/);
+    await leave();
+  }
+  assert.match(await written(page), /say "New."/);
+});
+
+for (const isGranted of [true, false]) {
+  test(`the first edit asks for persistent storage, which is ${isGranted ? "granted" : "refused, so the file is offered"}`, async (t) => {
+    const prepare = (page) => page.addInitScript((answer) => {
+      self.requests = 0;
+      navigator.storage.persist = async () => (self.requests += 1) && answer;
+    }, isGranted);
+    const { page } = await open(t, { prepare, width: 390 });
+    await written(page);
+    assert.equal(await page.evaluate(() => self.requests), 0);
+    for (const text of ["# a", SETUP]) await write(page, text);
+    await shows(page, "[data-testid=save-state]", isGranted ? /^Saved in this browser$/ : "may delete it");
+    assert.deepEqual([await page.evaluate(() => self.requests), await page.getByText("Download a copy").isVisible()], [1, !isGranted]);
+    if (!isGranted) assert.deepEqual(await download(page, "Download a copy"), { name: "mine.hw", content: Buffer.from(SETUP) });
+  });
+}
+
+test("Share and the playground get the statements, while the draft keeps its comments", async (t) => {
+  const { page } = await open(t, { expectProblems: true });
+  const text = `# PRIVATE\n${SETUP}say "a # b" # PRIVATE`;
+  await write(page, text);
+  await page.getByTestId("share").click();
+  const link = new URLSearchParams(new URL(await copy(page, "Link or file")).hash.slice(1));
+  assert.equal(inflateSync(Buffer.from(link.get("z"), "base64url")).toString(), `${SETUP}say "a # b"`);
+  for (const destination of ["Tistory", "Your own site"]) {
+    await page.getByRole("radio", { name: destination }).check();
+    const snippets = await page.locator("dialog textarea").evaluateAll((fields) => fields.map(({ value }) => value).join());
+    assert.deepEqual([snippets.includes("PRIVATE"), snippets.includes("orders")], [false, true], destination);
+  }
+  await page.keyboard.press("Escape");
+  assert.deepEqual(await stored(page), [text]);
+  const [address] = await Promise.all([page.waitForEvent("framenavigated").then((frame) => frame.url()), page.getByTestId("to-playground").click()]);
+  assert.deepEqual([address.includes("PRIVATE"), address.includes("orders")], [false, true]);
 });
 
 test("a draft of version 1 opens, and neither a later version nor an unseen change is overwritten", async (t) => {

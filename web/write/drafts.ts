@@ -1,4 +1,4 @@
-// Drafts in localStorage, one entry each. A tab never writes over a text that it has not seen.
+// Drafts in localStorage, one entry each. A tab writes only what its user has changed, and never over a text that it has not seen.
 
 import { fileStem } from "../share/text.ts";
 
@@ -26,6 +26,9 @@ export interface Draft {
 }
 
 export type SaveState = "saved" | "storageFull" | "storageBlocked" | "deletedElsewhere";
+
+/** What another tab's change of the current draft led to: this tab shows that version, or it keeps its own as a new draft. */
+export type Conflict = "changedElsewhere" | "forked";
 
 export const newId = (): string => [...crypto.getRandomValues(new Uint32Array(2))].map((part) => part.toString(36)).join("");
 
@@ -84,8 +87,7 @@ export class Drafts {
   /** The drafts that could not be stored. They last as long as the page. */
   private readonly unsaved = new Map<string, Draft>();
 
-  /** `onChange` is told whether the text has moved to a new draft because another tab changed the old one. */
-  constructor(private readonly onChange: (forked: boolean) => void) {
+  constructor(private readonly onChange: (conflict?: Conflict) => void) {
     addEventListener("storage", () => this.storageChanged());
     addEventListener("pageshow", ({ persisted }) => persisted && this.storageChanged());
   }
@@ -114,22 +116,16 @@ export class Drafts {
     this.seen = contentOf(read(draft.id));
     if (this.seen === contentOf(draft)) {
       this.state = "saved";
-      this.onChange(false);
+      this.onChange();
     } else {
       // Another tab may have changed the stored text since this one failed to replace it.
       this.seen = undefined;
-      this.save(draft.text);
+      this.store(draft.text, draft.note);
     }
   }
 
   save(text: string, note = this.current.note): void {
-    const forked = this.isChangedElsewhere();
-    this.unsaved.delete(this.current.id);
-    this.current = forked ? newDraft(text, note) : { id: this.current.id, text, note, updated: Date.now() };
-    this.state = write(this.current);
-    if (this.state === "saved") this.seen = contentOf(this.current);
-    else this.unsaved.set(this.current.id, this.current);
-    this.onChange(forked && this.state === "saved");
+    if (contentOf({ text, note }) !== contentOf(this.current)) this.store(text, note);
   }
 
   deleteCurrent(): void {
@@ -138,16 +134,31 @@ export class Drafts {
     if (read(id) && !this.isChangedElsewhere()) localStorage.removeItem(PREFIX + id);
   }
 
+  private store(text: string, note?: NoteData): void {
+    const forked = this.isChangedElsewhere();
+    this.unsaved.delete(this.current.id);
+    this.current = forked ? newDraft(text, note) : { id: this.current.id, text, note, updated: Date.now() };
+    this.state = write(this.current);
+    if (this.state === "saved") this.seen = contentOf(this.current);
+    else this.unsaved.set(this.current.id, this.current);
+    this.onChange(forked && this.state === "saved" ? "forked" : undefined);
+  }
+
   private isChangedElsewhere(): boolean {
     return storedIds().includes(this.current.id) && contentOf(read(this.current.id)) !== this.seen;
   }
 
   private storageChanged(): void {
-    if (this.isChangedElsewhere()) return this.save(this.current.text);
-    if (this.state === "saved" && !read(this.current.id)) {
+    const stored = read(this.current.id);
+    // Text that this tab could not store stays here. It becomes a new draft with the next edit.
+    if (stored && this.state === "saved" && this.isChangedElsewhere()) {
+      [this.current, this.seen] = [stored, contentOf(stored)];
+      return this.onChange("changedElsewhere");
+    }
+    if (this.state === "saved" && !stored) {
       this.state = "deletedElsewhere";
       this.unsaved.set(this.current.id, this.current);
     }
-    this.onChange(false);
+    this.onChange();
   }
 }

@@ -14,6 +14,8 @@ export interface EditorActions {
   refresh: () => Promise<unknown>;
   /** Returns whether the text could be changed. */
   edit: (edit: FigureEdit) => boolean;
+  /** Gets an edit that is still being typed, and nothing once its field is left. */
+  typed: (edit?: FigureEdit) => void;
   /** Plays the text under its own settings again. */
   reset: () => void;
 }
@@ -86,8 +88,10 @@ export class FigureEditor {
     if (!place || place.querySelector("textarea")) return;
     const shown = [...place.childNodes];
     const field = element("textarea", { "aria-label": label, rows: "1", enterkeyhint: "done" }, text);
+    field.addEventListener("input", () => this.actions.typed(toEdit(field.value)));
     field.addEventListener("blur", () => {
       const isChanged = field.value !== text && this.actions.edit(toEdit(field.value));
+      this.actions.typed();
       // The figure is drawn again after a pause, so that the click that has left the field still reaches its button.
       place.replaceChildren(...isChanged ? [field.value] : shown);
     }, { once: true });

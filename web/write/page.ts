@@ -3,12 +3,13 @@
 import { applySettings, asFigure, check, complete, decode, editFigure, type FigureEdit, installCatalog, Player, type Report, tokens } from "wasm:editor";
 
 import { button, element } from "../figure/dom.ts";
+import { statementsOf } from "../figure/statements.ts";
 import { encodingOf, normalizeLines } from "../note/encoding.ts";
 import { restoreBlocks } from "../note/stored-block.ts";
 import { fenced, imageType, isMarkdown, looksLikeNote } from "../note/syntax.ts";
-import { download, format } from "../share/text.ts";
+import { download, format, withCode } from "../share/text.ts";
 import { loadArchiveBundle, loadNoteBundle } from "./bundles.ts";
-import { type Draft, draftName, Drafts, NEW_NOTE, type NoteData } from "./drafts.ts";
+import { type Conflict, type Draft, draftName, Drafts, NEW_NOTE, type NoteData } from "./drafts.ts";
 import { Editor, MAX_LENGTH } from "./editor.ts";
 import type { LanguageService } from "./language.ts";
 import { LibraryLoader } from "./library.ts";
@@ -16,6 +17,7 @@ import { lang, messages } from "./messages.ts";
 import type { NoteView } from "./note/view.ts";
 import { Preview } from "./preview.ts";
 import { Problems } from "./problems.ts";
+import { SaveStatus } from "./save-status.ts";
 import { TEMPLATES } from "./templates.ts";
 import { Toolbar } from "./toolbar.ts";
 
@@ -27,10 +29,14 @@ const MAX_FILE_BYTES = 4 * MAX_LENGTH;
 export class WritePage {
   private readonly notice = element("p", { class: "banner", role: "status", "data-testid": "notice" });
   private readonly storageWarning = element("p", { class: "banner", role: "alert" });
-  private readonly preview = new Preview({ edit: (edit) => this.editFigure(edit), flush: () => this.editor.flush() });
+  private readonly preview = new Preview({ edit: (edit) => this.editFigure(edit), typed: (edit) => this.saveTyped(edit), flush: () => this.editor.flush() });
   private readonly panes = element("div", { class: "panes" });
   private readonly problems = new Problems();
-  private readonly drafts = new Drafts((forked) => this.draftsChanged(forked));
+  private readonly drafts = new Drafts((conflict) => this.draftsChanged(conflict));
+  private readonly status = new SaveStatus(() => {
+    this.saveFile();
+    return this.noteView?.saveImages();
+  });
   /** Texts that leaving the page can't lose: templates, and what is in a file. */
   private readonly recoverable = new Set(TEMPLATES.map(({ text }) => text));
   private readonly editor: Editor;
@@ -58,7 +64,7 @@ export class WritePage {
     openPlayground: () => this.openPlayground(),
     addToNote: (id) => this.addToNote(id),
     share: () => this.share(),
-  });
+  }, this.status.root);
 
   constructor(main: HTMLElement) {
     const host = element("div", { class: "editor" });
@@ -84,7 +90,7 @@ export class WritePage {
   private listen(): void {
     addEventListener("hashchange", () => this.openAddress());
     addEventListener("beforeunload", (event) => {
-      if (this.drafts.unsavedTexts.some((text) => !this.recoverable.has(text))) event.preventDefault();
+      if (this.status.isSaving || this.drafts.unsavedTexts.some((text) => !this.recoverable.has(text))) event.preventDefault();
     });
     addEventListener("keydown", (event) => {
       // With a Korean layout, the S key is ㄴ.
@@ -102,18 +108,29 @@ export class WritePage {
 
   private notify(message: string, ...actions: HTMLElement[]): void {
     const dismiss = button("✕", () => this.notice.replaceChildren(), { "aria-label": messages.dismiss });
-    this.notice.replaceChildren(element("span", {}, message), ...actions, dismiss);
+    this.notice.replaceChildren(element("span", {}, ...withCode(message)), ...actions, dismiss);
   }
 
-  private draftsChanged(forked: boolean): void {
+  private draftsChanged(conflict?: Conflict): void {
     const { state, current } = this.drafts;
     this.toolbar.update(this.drafts);
+    this.updateStatus();
     const warning = state === "saved" ? "" : messages[state];
     if (this.storageWarning.textContent !== warning) this.storageWarning.textContent = warning;
-    if (forked) this.notify(messages.forked);
+    if (conflict === "changedElsewhere") {
+      this.editor.replaceText(current.text);
+      this.editor.check();
+    }
+    if (conflict) this.notify(messages[conflict]);
     // Each tab finds its own draft again after a reload.
     const hash = `#draft=${current.id}`;
     if (state === "saved" && location.hash !== hash) history.replaceState(null, "", hash);
+  }
+
+  private updateStatus(): void {
+    const { state, current } = this.drafts;
+    const isOwnWork = current.text !== "" && !TEMPLATES.some(({ text }) => text === current.text);
+    this.status.update(state === "saved" && !this.noteView?.hasUnstoredImages, isOwnWork);
   }
 
   private open(draft: Draft): void {
@@ -130,7 +147,9 @@ export class WritePage {
     try {
       const { createNoteView } = await loadNoteBundle();
       const engine = { check, complete, installCatalog, Player, tokens };
-      this.noteView = createNoteView({ engine, editor: this.editor, drafts: this.drafts, notify: (message) => this.notify(message) }, await this.library.load());
+      const { editor, drafts, status } = this;
+      const page = { engine, editor, drafts, status, notify: this.notify.bind(this), imagesChanged: () => this.updateStatus() };
+      this.noteView = createNoteView(page, await this.library.load());
     } catch (error) {
       this.noteViewLoaded = undefined;
       return this.notify(format(messages.notLoaded, { reason: String(error) }));
@@ -223,9 +242,8 @@ export class WritePage {
 
   private async addImages(images: File[], origin: "files" | "note"): Promise<void> {
     if (images.length === 0) return;
-    await this.noteViewLoaded;
-    if (this.drafts.current.note) await this.noteView?.addImages(images, origin);
-    else this.notify(messages.imagesNeedNote);
+    if (!this.drafts.current.note) return this.notify(messages.imagesNeedNote);
+    await this.status.during(Promise.resolve(this.noteViewLoaded).then(() => this.drafts.current.note && this.noteView?.addImages(images, origin)));
   }
 
   private async openFile(file: File, images: File[]): Promise<void> {
@@ -263,7 +281,15 @@ export class WritePage {
   private openPlayground(): void {
     this.editor.flush();
     const { text } = this.editor;
-    location.assign(`workbench.html?lang=${lang}#own-text?text=${encodeURIComponent(this.library.textNamedBy(text) ?? text)}`);
+    location.assign(`workbench.html?lang=${lang}#own-text?text=${encodeURIComponent(statementsOf(this.library.textNamedBy(text) ?? text))}`);
+  }
+
+  /** Stores a caption or a title while it is typed. The editor gets it when its field is left. */
+  private saveTyped(edit?: FigureEdit): void {
+    const { text } = this.editor;
+    const edited = edit ? editFigure(text, this.library.textNamedBy(text), edit) : text;
+    if (edited === undefined) this.notify(messages.fixBeforeEditing);
+    else this.drafts.save(edited);
   }
 
   private editFigure(edit: FigureEdit): boolean {

@@ -6,13 +6,11 @@ import { CONTROL_NAMES } from "../figure/controls.ts";
 import { element } from "../figure/dom.ts";
 import type { FigureElement } from "../figure/element.ts";
 import { describe } from "./editor.ts";
-import { FigureEditor } from "./figure-editor.ts";
+import { type EditorActions, FigureEditor } from "./figure-editor.ts";
 import { messages } from "./messages.ts";
 import { sceneAt } from "./scenes.ts";
 
-interface Actions {
-  /** Returns whether the text could be changed. */
-  edit: (edit: FigureEdit) => boolean;
+interface Actions extends Pick<EditorActions, "edit" | "typed"> {
   /** Makes the editor call `show` if its text has changed. */
   flush: () => void;
 }
@@ -103,6 +101,7 @@ export class Preview {
   private createEditor(): FigureEditor {
     const editor = new FigureEditor({
       edit: (edit) => this.edit(edit),
+      typed: this.actions.typed,
       refresh: () => {
         this.actions.flush();
         return this.loaded;

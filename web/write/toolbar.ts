@@ -62,9 +62,8 @@ export class Toolbar {
   private readonly save: HTMLElement;
   private readonly list = element("select", { "aria-label": messages.drafts });
   private readonly notes = element("div");
-  private readonly status = element("span", { class: "hint", "data-testid": "save-state" });
 
-  constructor(private readonly actions: Actions) {
+  constructor(private readonly actions: Actions, status: HTMLElement) {
     const picker = filePicker(actions.openFiles);
     this.save = button(messages.save, actions.saveFile);
     this.list.addEventListener("change", () => actions.openDraft(this.list.value));
@@ -78,7 +77,7 @@ export class Toolbar {
       button(messages.delete, actions.deleteDraft),
       button(messages.playground, actions.openPlayground, { class: "for-scenario", "data-testid": "to-playground" }),
       picker,
-      this.status,
+      status,
       dropDown(messages.addToNote, this.notes, "notes for-scenario"),
       button(messages.share, actions.share, { class: "primary for-scenario", "aria-haspopup": "dialog", "data-testid": "share" }),
     );
@@ -93,6 +92,5 @@ export class Toolbar {
     this.list.value = drafts.current.id;
     this.root.classList.toggle("has-note", drafts.current.note !== undefined);
     this.save.textContent = drafts.current.note ? messages.saveMarkdown : messages.save;
-    this.status.textContent = drafts.state === "saved" ? messages.saved : messages.notSaved;
   }
 }

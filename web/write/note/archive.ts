@@ -1,13 +1,17 @@
-// The entry point of note-archive.js: a note as a ZIP file of Markdown with pictures.
+// The entry point of note-archive.js: what the page needs to export a note, and to open a ZIP file of Markdown with pictures.
 
-import { unzipSync, zipSync } from "fflate";
+import { unzipSync } from "fflate";
 
 import { gif, png, TooManySteps } from "../../export/pictures.ts";
 import { MAX_IMAGE_MEGABYTES } from "../../note/addresses.ts";
 import { imageType, isMarkdown } from "../../note/syntax.ts";
 import type { Painter } from "../../note/with-pictures.ts";
+import { zip } from "../../note/zip.ts";
 import { format } from "../../share/text.ts";
 import { messages } from "./messages.ts";
+
+export { cleanDataUrls } from "../../note/image-metadata.ts";
+export { NoteWithPictures } from "../../note/with-pictures.ts";
 
 /** The author's images and the figures' pictures. */
 const MAX_MEGABYTES = 2 * MAX_IMAGE_MEGABYTES;
@@ -22,8 +26,7 @@ export const painter: Painter = {
   }),
 };
 
-/** Pictures are compressed already. */
-export const pack = (files: Map<string, Uint8Array>): Blob => new Blob([zipSync(Object.fromEntries(files), { level: 0 })], { type: "application/zip" });
+export const pack = (files: Map<string, Uint8Array>): Blob => new Blob([zip(files)], { type: "application/zip" });
 
 /** The notes and images of an archive. Each has its path as its name. */
 export async function unpack(archive: File): Promise<File[]> {

@@ -1,8 +1,18 @@
 // Matches the files that an author chooses with the paths in a note.
 
+import { localPath } from "../../note/addresses.ts";
+
 const segments = (path: string) => path.normalize().split("/").filter((name) => !["", ".", ".."].includes(name)).reverse();
 
 export const fileNameOf = (path: string): string => segments(path).at(0) ?? "";
+
+/** The address in `![[a.png]]`, or after `](`, `]:` or `src=`. */
+const ADDRESS = /!\[\[([^[\]|#\\\n]+)|(?:\]\(|\]:|\bsrc=)\s*(?:[<"']([^<>"'\n]+)|((?:[^\s()<>]|\([^\s()]*\))+))/g;
+
+/** Every path that a text names, also in its comments and unused footnotes. */
+export function pathsIn(text: string): string[] {
+  return [...new Set([...text.matchAll(ADDRESS)].map(([, wikiLink, quoted, plain]) => wikiLink?.trim() ?? localPath(quoted ?? plain)))];
+}
 
 /** How many names at the end of a path are those of the file. */
 function similarity(path: string, file: File): number {

@@ -9,7 +9,7 @@ const store = createStore("highwater", "images");
 export class ImageStore {
   /** Data URLs by id. They last as long as the page, so neither full storage nor a deleted draft loses one. */
   readonly urls = new Map<string, string>();
-  /** The ids of the images that could not be stored. */
+  /** The ids of the images that only the page has. */
   readonly unstored = new Set<string>();
 
   /** Returns the id of the image. `synchronize` stores it. */
@@ -19,6 +19,7 @@ export class ImageStore {
     if (reader.error) throw reader.error;
     const id = newId();
     this.urls.set(id, reader.result as string);
+    this.unstored.add(id);
     return id;
   }
 
@@ -43,7 +44,7 @@ export class ImageStore {
   async delete(ids: string[]): Promise<void> {
     // Undo needs the images in memory.
     await this.synchronize(ids);
-    for (const id of ids) this.unstored.delete(id);
+    for (const id of ids) this.unstored.add(id);
     if (ids.length > 0) await delMany(ids, store);
   }
 

@@ -7,19 +7,19 @@ import { loadRuntime } from "../../export/runtime.ts";
 import { button, element } from "../../figure/dom.ts";
 import { MAX_IMAGE_MEGABYTES } from "../../note/addresses.ts";
 import type { FigureSource } from "../../note/library.ts";
-import { type Note, renderNote } from "../../note/render.ts";
+import { type Note, type NoteOptions, renderNote } from "../../note/render.ts";
 import { NOTE_CSS } from "../../note/style.ts";
 import { imageExtensions, imageType } from "../../note/syntax.ts";
-import { NoteWithPictures } from "../../note/with-pictures.ts";
 import { download, format, nameAndSize } from "../../share/text.ts";
 import { loadArchiveBundle } from "../bundles.ts";
 import { type Draft, type Drafts, draftName, NEW_NOTE, type NoteData } from "../drafts.ts";
 import type { Editor } from "../editor.ts";
 import { filePicker } from "../file-picker.ts";
 import type { LanguageService } from "../language.ts";
+import type { SaveStatus } from "../save-status.ts";
 import { sceneAt } from "../scenes.ts";
 import { type CheckedBlock, type Engine, Figures, previewHtml } from "./figures.ts";
-import { fileNameOf, matchFiles, unusedName } from "./image-files.ts";
+import { fileNameOf, matchFiles, pathsIn, unusedName } from "./image-files.ts";
 import { ImageStore } from "./image-store.ts";
 import { withinBlocks } from "./language.ts";
 import { lang, messages } from "./messages.ts";
@@ -31,7 +31,10 @@ export interface Page {
   engine: Engine;
   editor: Editor;
   drafts: Drafts;
-  notify: (message: string) => void;
+  status: SaveStatus;
+  notify: (message: string, ...actions: HTMLElement[]) => void;
+  /** Images were stored, or could not be. */
+  imagesChanged: () => void;
 }
 
 const imageIds = ({ note }: Draft) => Object.values(note?.images ?? {});
@@ -46,16 +49,16 @@ export class NoteView {
   private readonly downloaded = new Set<string>();
   private readonly breaks = element("input", { type: "checkbox" });
   private readonly storageWarning = element("p", { class: "banner", role: "alert" });
-  private readonly folderPicker = filePicker((files) => this.addImages(files, "folder"), { webkitdirectory: "" });
+  private readonly folderPicker = filePicker((files) => this.page.status.during(this.addImages(files, "folder")), { webkitdirectory: "" });
   private readonly folderButton = button(messages.addFolder, () => this.folderPicker.click());
-  private readonly saveImagesButton = button(messages.saveImages, () => this.attempt(() => this.saveImages()));
+  private readonly saveImagesButton = button(messages.saveImages, () => this.saveImages());
   /** What the preview shows. */
   private shown?: { note: Note; checked: CheckedBlock[] };
 
   constructor(private readonly page: Page, library: Library) {
     this.language = withinBlocks(page.engine);
     this.figures = new Figures(page.engine, library.texts);
-    const imagePicker = filePicker((files) => this.addImages(files, "files"), { accept: "image/*" });
+    const imagePicker = filePicker((files) => page.status.during(this.addImages(files, "files")), { accept: "image/*" });
     const toolbar = element(
       "div",
       { class: "toolbar" },
@@ -70,8 +73,12 @@ export class NoteView {
     this.tools = element("div", { class: "note-tools" }, toolbar, imagePicker, this.folderPicker, this.storageWarning);
     this.breaks.addEventListener("change", () => this.update({ breaks: this.breaks.checked }));
     addEventListener("beforeunload", (event) => {
-      if ([...this.images.unstored].some((id) => !this.downloaded.has(id))) event.preventDefault();
+      if (page.drafts.list().flatMap(imageIds).some((id) => this.images.unstored.has(id) && !this.downloaded.has(id))) event.preventDefault();
     });
+  }
+
+  get hasUnstoredImages(): boolean {
+    return imageIds(this.page.drafts.current).some((id) => this.images.unstored.has(id));
   }
 
   /** Renders the current draft into the preview, and returns its problems. */
@@ -84,7 +91,7 @@ export class NoteView {
     this.follow(editor.cursorLine);
     this.breaks.checked = this.data.breaks;
     this.folderButton.hidden = missing.length === 0;
-    this.saveImagesButton.hidden = used.size === 0;
+    this.saveImagesButton.hidden = this.namedImages(used).length === 0;
     void this.storeImages();
     return toReport(editor.text, note, checked);
   }
@@ -106,7 +113,10 @@ export class NoteView {
       const draftId = drafts.current.id;
       const { used, missing } = this.render();
       const { matches, ambiguous, others } = matchFiles(missing, files.filter(({ name }) => imageType(name)));
-      const inserted = (origin === "files" ? others : []).map((file) => {
+      // The author may take an image out of its comment later.
+      const commented = matchFiles(pathsIn(editor.text).filter((path) => !(path in this.data.images) && !missing.includes(path)), others);
+      for (const [path, file] of commented.matches) matches.set(path, file);
+      const inserted = (origin === "files" ? commented.others : []).map((file) => {
         const name = unusedName(file, [...Object.keys(this.data.images), ...missing, ...matches.keys()]);
         matches.set(name, file);
         return `![](${name})`;
@@ -116,7 +126,9 @@ export class NoteView {
 
       const added: NoteData["images"] = {};
       for (const [path, file] of matches) added[path] = await this.images.add(new Blob([file], { type: imageType(file.name) }));
-      if (drafts.current.id !== draftId) return;
+      // The draft refers to an image only once that is stored, so that neither a reload nor another tab misses it.
+      await this.images.synchronize(Object.values(added));
+      if (drafts.current.id !== draftId) return notify(messages.imagesNotAdded);
       if (inserted.length > 0) editor.insertBlock(inserted.join("\n\n"));
       this.update({ images: { ...this.data.images, ...added } });
 
@@ -124,6 +136,18 @@ export class NoteView {
       if (refused) notify(format(messages.notAnImage, { name: refused.name, types: imageExtensions() }));
       else if (ambiguous.length > 0) notify(format(messages.ambiguousImages, { names: ambiguous.join(", ") }));
       else if (origin === "folder" && matches.size === 0) notify(messages.noImagesFound);
+    });
+  }
+
+  saveImages(): Promise<void> {
+    return this.attempt(async () => {
+      if (!this.page.drafts.current.note) return;
+      for (const [path, id] of this.namedImages(this.render().used)) {
+        download(this.images.blob(id), fileNameOf(path));
+        this.downloaded.add(id);
+        // Chromium drops downloads beyond ten a second.
+        await new Promise((resolve) => setTimeout(resolve, 200));
+      }
     });
   }
 
@@ -138,6 +162,12 @@ export class NoteView {
     return this.page.drafts.current.note ?? NEW_NOTE;
   }
 
+  /** The path and id of each image that the text names, also in a comment. */
+  private namedImages(used: Map<string, string>): [string, string][] {
+    const paths = pathsIn(this.page.editor.text);
+    return Object.entries(this.data.images).filter(([path, id]) => used.has(id) || (paths.includes(path) && this.images.urls.has(id)));
+  }
+
   private update(change: Partial<NoteData>): void {
     const { drafts, editor } = this.page;
     drafts.save(editor.text, { ...this.data, ...change });
@@ -145,7 +175,7 @@ export class NoteView {
   }
 
   /** `address` gives an image its address. The preview gets ids in place of data URLs, so that typing copies no image. */
-  private render(address: (image: { id: string; url: string; path: string }) => string = ({ id }) => id) {
+  private render(address: (image: { id: string; url: string; path: string }) => string = ({ id }) => id, cleanDataUrl?: NoteOptions["cleanDataUrl"]) {
     const used = new Map<string, string>();
     const missing = new Set<string>();
     const findImage = (path: string) => {
@@ -158,14 +188,15 @@ export class NoteView {
       used.set(id, url);
       return { url: address({ id, url, path }), bytes: this.images.bytes(id) };
     };
-    const note = renderNote(this.page.editor.text, { name: this.data.name || "note", defaultLang: lang, breaks: this.data.breaks, findImage });
+    const note = renderNote(this.page.editor.text, { name: this.data.name || "note", defaultLang: lang, breaks: this.data.breaks, findImage, cleanDataUrl });
     return { note, used, missing: [...missing] };
   }
 
   private async storeImages(): Promise<void> {
     const { drafts, editor } = this.page;
     if (await this.images.synchronize(imageIds(drafts.current))) editor.check();
-    const warning = imageIds(drafts.current).some((id) => this.images.unstored.has(id)) ? messages.imagesNotStored : "";
+    this.page.imagesChanged();
+    const warning = this.hasUnstoredImages ? messages.imagesNotStored : "";
     if (this.storageWarning.textContent !== warning) this.storageWarning.textContent = warning;
   }
 
@@ -178,22 +209,15 @@ export class NoteView {
     await action().catch((error: unknown) => this.page.notify(format(messages.failed, { reason: String(error) })));
   }
 
-  private async saveImages(): Promise<void> {
-    const { used } = this.render();
-    for (const [path, id] of Object.entries(this.data.images).filter(([, id]) => used.has(id))) {
-      download(this.images.blob(id), fileNameOf(path));
-      this.downloaded.add(id);
-      // Chromium drops downloads beyond ten a second.
-      await new Promise((resolve) => setTimeout(resolve, 200));
-    }
-  }
-
-  /** The figures of a note that can be published. */
-  private async publishable(note: Note): Promise<FigureSource[] | undefined> {
-    const sources = this.figures.check(note.blocks).flatMap(({ figure }) => figure ?? []);
-    if (sources.length < note.blocks.length || note.problems.some(({ severity }) => severity === "error")) return void this.page.notify(messages.fixBeforeSaving);
+  /** The figures of a note that can be published. For a note that is marked as unpublished, the author is offered `saveAnyway`. */
+  private async publishable(note: Note, saveAnyway?: () => Promise<void>): Promise<FigureSource[] | undefined> {
+    const { editor, notify } = this.page;
+    const checked = this.figures.check(note.blocks);
+    const error = toReport(editor.text, note, checked).diagnostics.find(({ severity }) => severity === "error");
+    if (error) return void notify(format(messages.fixBeforeSaving, { line: editor.lineAt(error.from), reason: error.message }));
+    if (saveAnyway && note.problems.some(({ kind }) => kind === "draft")) return void notify(messages.confirmDraft, button(messages.saveAnyway, () => this.attempt(saveAnyway)));
     const figures = [];
-    for (const source of sources) figures.push(await this.figures.inLanguage(source, note.lang));
+    for (const source of checked.flatMap(({ figure }) => figure ?? [])) figures.push(await this.figures.inLanguage(source, note.lang));
     return figures;
   }
 
@@ -203,10 +227,11 @@ export class NoteView {
     this.page.notify(format(message, { file: nameAndSize(name, file) }));
   }
 
-  private async saveHtml(): Promise<void> {
-    const { note, used } = this.render(({ url }) => url);
+  private async saveHtml(isConfirmed = false): Promise<void> {
+    const { cleanDataUrls } = await loadArchiveBundle();
+    const { note, used } = this.render(({ url }) => cleanDataUrls(url), cleanDataUrls);
     const name = `${draftName(this.page.drafts.current)}.html`;
-    const figures = await this.publishable(note);
+    const figures = await this.publishable(note, isConfirmed ? undefined : () => this.saveHtml(true));
     if (!figures) return;
     this.page.notify(messages.saving);
     const runtime = await loadRuntime(new URL(".", import.meta.url).href);
@@ -214,12 +239,12 @@ export class NoteView {
     this.save(new Blob([singleFile({ lang: note.lang, title: note.title, body, css: NOTE_CSS, runtime })], { type: "text/html" }), name, used.keys(), messages.saved);
   }
 
-  private async saveWithPictures(): Promise<void> {
+  private async saveWithPictures(isConfirmed = false): Promise<void> {
     const name = draftName(this.page.drafts.current);
-    const { pack, painter } = await loadArchiveBundle();
+    const { cleanDataUrls, NoteWithPictures, pack, painter } = await loadArchiveBundle();
     const exported = new NoteWithPictures(name, this.page.engine.Player, painter);
-    const { note, used } = this.render(({ id, path }) => exported.addImage(path, this.images.content(id)));
-    const figures = await this.publishable(note);
+    const { note, used } = this.render(({ id, path }) => exported.addImage(path, this.images.content(id)), cleanDataUrls);
+    const figures = await this.publishable(note, isConfirmed ? undefined : () => this.saveWithPictures(true));
     if (!figures) return;
     this.page.notify(messages.drawing);
     await exported.addNote(note, figures, lang);
