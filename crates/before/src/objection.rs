@@ -104,7 +104,7 @@ fn description(lang: Lang, error: &DescriptionError) -> String {
         Wanted::OneSnapshot => return text::second_snapshot(lang, error.line),
         Wanted::VisibleTopics => return text::no_visible_topics(lang),
     };
-    highwater_phrase::files::at_line(lang, error.line, expectation(expected, &error.found, lang))
+    text::description_error(lang, error.line, quoted(&error.found, lang), expected)
 }
 
 fn plan(lang: Lang, error: &PlanError) -> String {

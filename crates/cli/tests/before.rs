@@ -84,7 +84,7 @@ fn the_loss_of_a_real_cluster_is_foreseen_with_a_way_out() {
     assert!(told.contains(&format!("\n\nDo not make this change as planned. {verdict}")), "{told}");
     assert!(told.contains("Empty the ELR before the change: "), "{told}");
     // Without the change, a restart loses nothing, as on the cluster, and a crash leaves no leader.
-    assert!(told.contains("- Restarting broker 0 stops writes to orders-1.\n"), "{told}");
+    assert!(told.contains("- Restarting broker 0 stops writes to orders-1. "), "{told}");
     assert!(told.contains("- A crash of broker 0 leaves orders-1 without a leader"), "{told}");
 
     let fails = [&arguments[..], &["--fail-on-violation", "--lang", "ko"]].concat();
@@ -102,8 +102,15 @@ fn a_move_that_is_under_way_is_no_less_dangerous() {
     let described = format!("{}\n{}\n{}\n", header(&recording).expect("one"), first[0], second[2]);
     let described = file("under-way.txt", &described);
     let plan = file("again.json", PLAN);
-    let told =
-        text(&highwater(&["before", "--describe", &described, "--reassign", &plan, "--all"]));
+    let told = text(&highwater(&[
+        "before",
+        "reassign",
+        &plan,
+        &described,
+        "--separate-controllers",
+        "--throttle=50MB/s",
+        "--all",
+    ]));
     assert!(told.contains("Already true without it: "), "{told}");
     assert!(told.contains("- Restarting broker 0 loses every acknowledged record"), "{told}");
 }
@@ -182,7 +189,7 @@ fn a_minimum_that_is_lowered_in_an_outage_leaves_no_leader() {
     let described = format!("{header}\n{outage}\n");
     child.stdin.take().expect("a pipe").write_all(described.as_bytes()).expect("it reads");
     let report = json(&child.wait_with_output().expect("it ends"));
-    let verdict = "Do not make this change as planned. This change by itself leaves orders-0 without a leader, even when every broker is back.";
+    let verdict = "Do not make this change as planned. This change by itself leaves orders-0 without a leader, even when every broker is back. This answer is for producers with acks=all.";
     assert_eq!(report["verdict"], verdict);
     let nothing = &report["partitions"][0]["events"][0];
     assert_eq!(nothing["withoutChange"]["leaderless"], false, "{nothing:#}");
@@ -294,13 +301,12 @@ fn an_error_names_the_file_that_has_it() {
 
 #[test]
 fn the_manual_shows_the_current_output() {
-    let described = format!("{CASES}/bom.txt");
+    let (described, quorum) = (format!("{CASES}/bom.txt"), format!("{CASES}/three-voters.txt"));
     for (manual, lang) in [
         (include_str!("../../../docs/before.md"), "en"),
         (include_str!("../../../docs/ko/before.md"), "ko"),
     ] {
-        let output =
-            highwater(&["before", "restart", "2", &described, "--kafka=3.9", "--lang", lang]);
+        let output = highwater(&["before", "restart", "2", &described, &quorum, "--lang", lang]);
         let example = manual.split("```").find_map(|block| block.strip_prefix("text\n")).unwrap();
         assert_eq!(example, String::from_utf8_lossy(&output.stdout));
     }

@@ -174,10 +174,13 @@ fn collect_keys(value: &Value, path: &str, keys: &mut BTreeSet<String>) {
 
 #[test]
 fn released_calls_keep_their_exit_codes_and_json_keys() {
-    RELEASES.into_par_iter().for_each(check_calls);
+    expect_file!["../../../compat/corrected-calls.txt"]
+        .assert_eq(&by_release(&RELEASES, changed_calls));
 }
 
-fn check_calls(release: &str) {
+/// The calls whose exit code differs. Their JSON must still have every released key.
+fn changed_calls(release: &str) -> String {
+    let mut changed = String::new();
     let temporary = Path::new(env!("CARGO_TARGET_TMPDIR")).join(release);
     if temporary.exists() {
         fs::remove_dir_all(&temporary).expect("the output of an earlier run can be removed");
@@ -190,11 +193,15 @@ fn check_calls(release: &str) {
         let mut command = Command::new(env!("CARGO_BIN_EXE_highwater"));
         command.args(call.split(' ').map(argument)).current_dir(folder(release));
         let output = command.output().expect(call);
-        assert_eq!(output.status.code(), fields[1].parse().ok(), "{release}: {call}");
+        let code = output.status.code().expect(call).to_string();
+        if code != fields[1] {
+            changed += &format!("{call}\t{code}\n");
+        }
         let Some(released) = fields.get(2) else { continue };
         let mut keys = BTreeSet::new();
         collect_keys(&serde_json::from_slice(&output.stdout).expect(call), "", &mut keys);
         let missing: Vec<&str> = released.split(' ').filter(|key| !keys.contains(*key)).collect();
         assert!(missing.is_empty(), "{release}: {call}: {missing:?}");
     }
+    changed
 }

@@ -70,7 +70,7 @@ fn a_topic_that_is_well_set_endures_every_single_event() {
         "--elr=on",
         "--unclean=off",
     ]);
-    let verdict = "No single event loses an acknowledged record or stops writes. Not checked: quorum, disk space, logs.\n";
+    let verdict = "With acks=all, no single event loses an acknowledged record or stops writes. Not checked: producers, quorum, disk space, logs.\n";
     assert!(told.contains(verdict), "{told}");
     assert!(told.contains("Can be restarted now, one at a time: 0, 1, 2.\n"), "{told}");
     assert_eq!(report("well.txt", &described, &[])["partitions"][0]["dyingUntilRecordLost"], "1");
@@ -191,7 +191,7 @@ fn whoever_returns_first_matters_where_nobody_leads() {
     let returns: Vec<&Value> = events.iter().map(|event| &event["event"]).collect();
     assert_eq!(returns, ["first-return"], "{events:#?}");
     // If neither ELR member shut down cleanly, no leader returns: there is no last known one.
-    let unknown = "Unknown, and relevant here: whether the stopped brokers shut down cleanly.";
+    let unknown = "This answer is for producers with acks=all. Unknown, and relevant here: whether the stopped brokers shut down cleanly.";
     assert_eq!(found["verdict"], format!("There is no leader for orders-0. {unknown}"));
 }
 

@@ -235,6 +235,7 @@ messages! {
 
     // Errors in a description
     too_many_brokers(partition, count) = BeforeTooManyBrokers;
+    description_error(line, quote, expected) = BeforeDescriptionError;
     invalid_min_isr(topic, quote) = BeforeInvalidMinIsr;
     expect_line() = BeforeExpectLine;
     expect_topics() = BeforeExpectTopics;

@@ -55,7 +55,7 @@ impl Diagnosis {
         self.analysis.until_lost(situation.case)
     }
 
-    /// Whether a single event can do lasting harm, or a partition is unavailable, missing or could not be played.
+    /// Whether the cluster is not known to survive every single event, as when `highwater before` exits with 1.
     #[must_use]
     pub fn is_endangered(&self) -> bool {
         !self.analysis.passes()

@@ -67,7 +67,11 @@ fn states() {
         ("offline-zk.txt", false, "Start broker 1 first|!even when every broker is back"),
         ("tool-named-topic.txt", false, "every acknowledged record of kafka-configs-backup-0"),
         ("topic-name.txt", false, "every acknowledged record of kafka-configs-0|--execute"),
-        ("dynamic-only.txt", false, "unclean.leader.election.enable: kafka-configs.sh"),
+        (
+            "dynamic-only.txt",
+            false,
+            "unclean.leader.election.enable on the controllers: kafka-configs.sh",
+        ),
         ("elr-off-39.txt", false, "power loss on broker 0 loses the newest"),
         ("elr-off-healthy.txt", true, "whether ELR is enabled: kafka-features.sh"),
         ("elr-off-leaderless.txt", false, "Rules of Kafka 3.7 – 3.9, 4.0 – 4.4 (no ELR)."),

@@ -8,6 +8,7 @@ mod cases;
 mod checks;
 mod copies;
 mod elr_minimum;
+mod evidence;
 mod finalized;
 mod formats;
 mod log_ages;

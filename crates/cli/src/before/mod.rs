@@ -7,6 +7,7 @@ mod json;
 mod screen;
 
 use std::io;
+use std::path::Path;
 use std::time::{Duration, Instant};
 
 use clap::ColorChoice;

@@ -43,6 +43,11 @@ impl Analysis {
         else {
             return self.how_to_proceed(lang).or_else(improve);
         };
+        // A finding can rest on an option that contradicts the input.
+        let mut lines = self.model.contradictions.iter().flat_map(|it| it.lines);
+        if let Some(line) = lines.find(|line| self.model.inventory.is_typed(*line)) {
+            return Some(NextAction::say(text::next_option(lang, self.place(line, lang))));
+        }
         let has_worse_warning = self.asked == Asked::State
             && checks[0].status.passes()
             && self.harm_of(checks[0].name, checks[0].status) > Harm::NotKnown;
@@ -255,12 +260,8 @@ impl Analysis {
 
     fn correct_input(&self, lang: Lang) -> (String, Option<String>) {
         let model = &self.model;
-        let mut lines = model.contradictions.iter().flat_map(|contradiction| contradiction.lines);
         let is_silent = |doubt: &Doubt| matches!(doubt, Doubt::NotFetching(_));
-        if let Some(line) = lines.find(|line| model.inventory.is_typed(*line)) {
-            (text::next_option(lang, self.place(line, lang)), None)
-        } else if let Some(text) =
-            self.wait_for_nodes(lang).filter(|_| model.doubts.iter().any(is_silent))
+        if let Some(text) = self.wait_for_nodes(lang).filter(|_| model.doubts.iter().any(is_silent))
         {
             (text, None)
         } else if model.doubts.iter().any(|doubt| matches!(doubt, Doubt::NotUnderstood { .. })) {
