@@ -35,7 +35,7 @@ test("a paste becomes a picture, and a finding opens in the playground with the 
   const requests = [];
   const prepare = (page) => page.context().on("request", (request) => requests.push(`${request.method()} ${request.url()}`));
   const page = await before(t, { prepare, text: describeCluster(3, 10).replaceAll("topic-0", "invoices") });
-  await headline(page, "No single event");
+  await headline(page, "no single event");
   assert.deepEqual(await marked(page, "safe"), [1001, 1002, 1003]);
 
   const broker = page.locator("[data-broker='1002']");
@@ -57,7 +57,7 @@ test("a paste becomes a picture, and a finding opens in the playground with the 
   await playground.getByText("stops writes to 10 partitions (invoices)").first().waitFor();
 
   await broker.click();
-  await headline(page, "No single event");
+  await headline(page, "no single event");
   assert.deepEqual(requests.filter((request) => !request.startsWith("GET ") || request.includes("invoices")), []);
   assert.equal(await page.evaluate(() => localStorage.length + sessionStorage.length), 0);
 });
@@ -114,7 +114,7 @@ test("a change that stops writes says so, and no broker of an incomplete paste l
   await page.locator("#minimum").fill("3");
   await headline(page, "This change by itself stops writes");
   await page.locator("#description").fill(read("cut-short.txt"));
-  await headline(page, "The input is incomplete");
+  await headline(page, "11 of 12 partitions");
   assert.deepEqual([await marked(page, "safe"), await marked(page, "unknown")], [[], [1, 2, 3]]);
 });
 
@@ -122,7 +122,7 @@ test("settings alone get an answer, and a line that was not read is named", asyn
   const page = await before(t, { text: "All configs for topic orders are:\n  min.insync.replicas=1 sensitive=false synonyms={}\nand so on" });
   await unfold(page);
   await page.getByText("orders: set min.insync.replicas to 2").waitFor();
-  assert.match(await page.getByTestId("read").innerText(), /Skipped: line 3 "and so on"\. Missing: the partitions of orders/);
+  assert.match(await page.getByTestId("read").innerText(), /Skipped: line 3\. Missing: the partitions of orders/);
 });
 
 test("the example of a plan names the event that loses everything, in both languages", async (t) => {
@@ -141,7 +141,7 @@ test("an error names its field and line, and replaces the answer", async (t) => 
   for (const [id, value, message] of [
     ["racks", "0=a,1", 'found "1"'],
     ["plan", '{"partitions": [\n  {"topic": "orders" "partition": 1}\n]}', "In the plan, line 2, column 22: expected a comma or `}`"],
-    ["description", "Error while executing topic command", 'In the input, line 1: the format of "Error while executing topic command" is not recognized. Highwater reads'],
+    ["description", "Error while executing topic command", "In the input, line 1 is in no format that Highwater reads"],
   ]) {
     await page.locator(`#${id}`).fill(value);
     await press(page, "Check");
@@ -211,11 +211,11 @@ test("a large paste shows its progress, can be cancelled, and draws 100 brokers"
 
 test("the input survives a worker that can't load", async (t) => {
   const prepare = (page) => page.context().route(/(worker|services)\.js/, (route) => route.abort());
-  const page = await before(t, { prepare, text: read("healthy.txt"), expectProblems: true });
+  const page = await before(t, { prepare, text: describeCluster(3, 10), expectProblems: true });
   await status(page, "The check could not run");
   await page.context().unrouteAll();
   await press(page, "Check");
-  await headline(page, "No single event");
+  await headline(page, "no single event");
 });
 
 for (const lang of ["ko", "en"]) {
@@ -286,6 +286,51 @@ test("the page answers whether a broker can be restarted, and nothing that is ou
   await headline(page, /^(?!Do not restart broker 1 now)/);
   assert.ok(!(await marked(page, "safe")).includes(3));
   assert.equal(await page.locator(".headline.safe, [data-check=Replicas].safe").count(), 0);
+});
+
+test("a snapshot is compared with the clock, or with the time in the form", async (t) => {
+  const page = await before(t, { text: transcript("out-of-sync"), hash: "restart" });
+  await page.locator("#brokers").fill("3");
+  await headline(page, "The snapshot");
+  assert.equal(await page.locator(".headline.unknown").count(), 1);
+  await page.getByText("Defaults, controllers, time and faults").click();
+  await page.locator("#now").fill(JSON.parse(transcript("out-of-sync")).takenAt);
+  await headline(page, "Broker 3 can be restarted now");
+});
+
+test("the answer can be copied and saved as Markdown, links to its run, and survives a reload", async (t) => {
+  const page = await before(t, { hash: "restart" });
+  await page.context().grantPermissions(["clipboard-read", "clipboard-write"]);
+  await page.locator("#example").click();
+  await headline(page, "Broker 101 can be restarted now");
+  assert.equal(await page.locator("#throttle").count(), 0);
+  await page.locator("#brokers").fill("");
+  await status(page, "Enter the id of the node");
+  await page.locator("#brokers").fill("103");
+  await headline(page, "Do not restart broker 103");
+  assert.match(await page.getByRole("link", { name: "Watch this happen" }).getAttribute("href"), /text=.*audit/);
+  await press(page, "Copy as Markdown");
+  await page.getByText("Copied").waitFor();
+  const copied = await page.evaluate(() => navigator.clipboard.readText());
+  assert.match(copied, /^\*\*Do not restart broker 103 now\.\*\*/);
+  const [download] = await Promise.all([page.waitForEvent("download"), press(page, "Download answer.md")]);
+  assert.equal(readFileSync(await download.path(), "utf8"), copied);
+  await page.reload();
+  await headline(page, "Do not restart broker 103");
+});
+
+test("a file that is opened twice counts once, and pressing a rack stops its controllers too", async (t) => {
+  const page = await before(t, { text: describeCluster(3, 10).replace("[1001,1002,1003]", "[1,2,3]") });
+  await page.locator("#racks").fill("1,2=az-a 3=az-b");
+  await headline(page, "A power loss in rack az-a leaves the controllers without a majority");
+  await page.locator(".rack", { hasText: "Controllers: 1, 2" }).locator("[data-rack]").click();
+  await page.locator("#answer[aria-busy=false] [data-broker='1001'].taken-down").waitFor();
+  assert.match(await page.locator(".headline").textContent(), /^(?!With node|A power loss).*majority/);
+  for (const name of ["routine", "routine", "rollback"]) {
+    await page.getByLabel("Open files").setInputFiles(fixture(`logs/${name}.log`));
+    await page.locator(".attachment", { hasText: name }).first().waitFor();
+  }
+  assert.equal(await page.locator(".attachment").count(), 2);
 });
 
 test("a paste on a phone brings the answer onto the screen", async (t) => {

@@ -19,5 +19,6 @@ export function describeCluster(brokers, partitions) {
   for (let index = 0; index < brokers; index += 1) {
     lines.push(`${id(index)} kafka-${index} 9092 az-${"abc"[index % 3]} ${id(index) === down ? "fenced" : "unfenced"} broker`);
   }
+  lines.push("CurrentVoters: [1001,1002,1003]");
   return `${lines.join("\n")}\n`;
 }

@@ -2,7 +2,7 @@
 //
 //   npm --prefix web run bench-cluster -- DIST BINARY FILE...
 
-import { execFileSync } from "node:child_process";
+import { spawnSync } from "node:child_process";
 import { basename, resolve } from "node:path";
 
 import { launch } from "./browser.ts";
@@ -39,7 +39,8 @@ async function timePage(file: string): Promise<number> {
 function timeNative(file: string): number {
   const start = performance.now();
   // The page has the recommendations, which the command computes only for --all.
-  execFileSync(binary, ["before", "--all", file], { stdio: "ignore" });
+  const { status } = spawnSync(binary, ["before", "--all", file], { stdio: "ignore" });
+  if (status !== 0 && status !== 1) throw new Error(`${file} got no answer`);
   return performance.now() - start;
 }
 

@@ -104,7 +104,10 @@ fn description(lang: Lang, error: &DescriptionError) -> String {
         Wanted::OneSnapshot => return text::second_snapshot(lang, error.line),
         Wanted::VisibleTopics => return text::no_visible_topics(lang),
     };
-    text::description_error(lang, error.line, quoted(&error.found, lang), expected)
+    match &*error.found {
+        "" => text::description_lacks(lang, error.line, expected),
+        found => text::description_error(lang, error.line, expected, found),
+    }
 }
 
 fn plan(lang: Lang, error: &PlanError) -> String {

@@ -177,7 +177,7 @@ fn peak_kilobytes(process: u32) -> Option<u64> {
 struct Case {
     label: &'static str,
     command: Command,
-    exit_code: i32,
+    is_refused: bool,
     times: Vec<Duration>,
     peak: Option<u64>,
 }
@@ -190,7 +190,7 @@ impl Case {
             .arg(input)
             .stdout(Stdio::null())
             .stderr(Stdio::null());
-        Case { label, command, exit_code: 0, times: Vec::new(), peak: None }
+        Case { label, command, is_refused: false, times: Vec::new(), peak: None }
     }
 
     /// The same command line for another binary.
@@ -208,7 +208,13 @@ impl Case {
         }
         self.times.push(start.elapsed());
         self.times.sort();
-        assert_eq!(child.wait()?.code(), Some(self.exit_code), "{}", self.label);
+        // An answer is a yes or a no.
+        let expected = if self.is_refused { 2..=2 } else { 0..=1 };
+        assert!(
+            child.wait()?.code().is_some_and(|code| expected.contains(&code)),
+            "{}",
+            self.label
+        );
         Ok(())
     }
 
@@ -262,7 +268,7 @@ fn main() -> io::Result<()> {
         Case::new("31 replicas, ISR of one", current, &last_copy),
         Case::new("31 replicas, offline", current, &offline),
         with_two("two snapshots of 200,000", &earlier, &later),
-        Case { exit_code: 2, ..Case::new("120 MiB of short lines", current, &letters) },
+        Case { is_refused: true, ..Case::new("120 MiB of short lines", current, &letters) },
     ];
     let has_only_logs = env::args().any(|argument| argument == "--logs");
     if has_only_logs {

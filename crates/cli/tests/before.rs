@@ -84,7 +84,7 @@ fn the_loss_of_a_real_cluster_is_foreseen_with_a_way_out() {
     assert!(told.contains(&format!("\n\nDo not make this change as planned. {verdict}")), "{told}");
     assert!(told.contains("Empty the ELR before the change: "), "{told}");
     // Without the change, a restart loses nothing, as on the cluster, and a crash leaves no leader.
-    assert!(told.contains("- Restarting broker 0 stops writes to orders-1. "), "{told}");
+    assert!(told.contains("- Restarting broker 0 stops writes to orders-1.\n"), "{told}");
     assert!(told.contains("- A crash of broker 0 leaves orders-1 without a leader"), "{told}");
 
     let fails = [&arguments[..], &["--fail-on-violation", "--lang", "ko"]].concat();
@@ -147,7 +147,7 @@ fn without_elr_the_same_plan_only_stops_writes() {
             "--all",
         ];
         let told = text(&highwater(&arguments));
-        assert!(told.contains("\n\nDo not make this change as planned. This change by itself stops writes to orders-1.\n"), "{told}");
+        assert!(told.contains("\n\nDo not make this change as planned. This change by itself stops writes to orders-1. "), "{told}");
         assert!(!told.contains("During this change"), "{told}");
     }
 }

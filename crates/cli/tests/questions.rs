@@ -23,7 +23,7 @@ const CASES: [(&str, i32, &str); 28] = [
     ("typed-racks", 1, "two different racks|Correct --racks"),
     ("minimum-raised-later", 1, "Line 18 (|changes the cluster"),
     ("topic-created-later", 1, "Line 18 (|changes the cluster"),
-    ("line-below-settings", 1, "UnderMinIsrPartitionCount|not understood"),
+    ("line-below-settings", 1, "Line 13 was not understood"),
     ("out-of-sync", 1, "Do not replace broker 1 now|Get node 3 running and in sync"),
     ("plan-to-silent-broker", 1, "The plan names broker 4, which appears to be down"),
     ("kcat-no-controller", 1, "no active controller"),

@@ -29,6 +29,7 @@ messages! {
     missing_description(topic) = BeforeMissingDescription;
     state_safe() = BeforeStateSafe;
     state_unknown() = BeforeStateUnknown;
+    shutdown_leaves_risk(ids) = BeforeShutdownLeavesRisk;
     shutdown_survived(ids) = BeforeShutdownSurvived;
     for_acks_all() = BeforeForAcksAll;
     has_advice() = BeforeHasAdvice;
@@ -235,7 +236,8 @@ messages! {
 
     // Errors in a description
     too_many_brokers(partition, count) = BeforeTooManyBrokers;
-    description_error(line, quote, expected) = BeforeDescriptionError;
+    description_error(line, expected, found) = BeforeDescriptionError;
+    description_lacks(line, expected) = BeforeDescriptionLacks;
     invalid_min_isr(topic, quote) = BeforeInvalidMinIsr;
     expect_line() = BeforeExpectLine;
     expect_topics() = BeforeExpectTopics;

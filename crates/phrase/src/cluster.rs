@@ -56,6 +56,7 @@ messages! {
     start_all() = ClusterStartAll;
     broker(id) = ClusterBroker;
     rack(name) = ClusterRack;
+    rack_controllers(ids) = ClusterRackControllers;
     no_rack() = ClusterNoRack;
     replicas(count) = ClusterReplicas;
     risk_safe() = ClusterRiskSafe;

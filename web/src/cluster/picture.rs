@@ -100,6 +100,8 @@ impl PictureProps {
         let is_healthy = brokers.iter().all(|broker| broker.state == BrokerState::Up);
         let disabled = running.is_empty();
         running.extend(rack.iter().flat_map(|rack| &rack.controllers));
+        let controllers =
+            Vec::from_iter(rack.iter().flat_map(|rack| &rack.controllers).map(u32::to_string));
         let (pressed, onclick) = self.toggle(running);
         (!brokers.is_empty()).then(|| html! {
             <div class="rack">
@@ -115,6 +117,9 @@ impl PictureProps {
                     <div class="name hint">{ text::no_rack(self.lang) }</div>
                 }
                 <div class="brokers">{ for brokers.iter().map(|broker| self.broker(broker, by_restart)) }</div>
+                if !controllers.is_empty() {
+                    <p class="hint">{ text::rack_controllers(self.lang, controllers.join(", ")) }</p>
+                }
             </div>
         })
     }

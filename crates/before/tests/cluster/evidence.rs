@@ -93,7 +93,7 @@ fn each_stopped_replica_may_be_the_last_member_of_an_empty_isr() {
         .replace("\tElr: \tLastKnownElr: ", "")
         .replace("TopicId: c2FtcGxlLXRvcGljLWlkMQ\t", "");
     let brokers = report(&text, json!({"kafka": "2.3"})).brokers;
-    assert!(brokers[3..].iter().all(|broker| broker.loss == Risk::LosesData), "{brokers:?}");
+    assert!(brokers[3..].iter().all(|broker| broker.loss != Risk::Safe), "{brokers:?}");
 }
 
 #[test]

@@ -126,7 +126,11 @@ impl Analysis {
         let is_survived = !self.is_description_doubted()
             && self.groups(Question::Now).all(|group| group.risk() == Risk::Safe);
         stopped.retain(|_| is_survived);
-        lists::about(lang, &stopped, text::shutdown_survived).or_else(|| match worst {
+        let survived = match worst {
+            CheckStatus::Failed => text::shutdown_leaves_risk,
+            _ => text::shutdown_survived,
+        };
+        lists::about(lang, &stopped, survived).or_else(|| match worst {
             _ if has_finding => None,
             CheckStatus::NotKnown => Some(text::state_unknown(lang)),
             _ if self.quorum.only_voter.is_some() => Some(text::brokers_can_fail(lang)),

@@ -87,6 +87,11 @@ impl Analysis {
             CheckName::Replicas if is_unknown && self.stops_broker_in_reassignment() => {
                 (text::next_await_reassignment(lang), None)
             }
+            CheckName::Replicas
+                if let Some(action) = recommended().filter(|_| self.is_worst_finding_in_sync()) =>
+            {
+                return Some(action);
+            }
             CheckName::Replicas if let Some(text) = repair() => (text, None),
             CheckName::Replicas if let Some(unknown) = self.deciding_unknown() => {
                 let question = self.open_question(unknown, lang);
@@ -149,6 +154,17 @@ impl Analysis {
                 let change = advice.text.split_inclusive(". ").next()?;
                 NextAction::say(text::next_recommended(lang, change.trim_end()))
             }
+        })
+    }
+
+    /// Whether the partitions of the worst finding have all of their replicas in sync, so that waiting does not help them.
+    fn is_worst_finding_in_sync(&self) -> bool {
+        self.ranked_groups(CheckName::Replicas).first().is_some_and(|group| {
+            group.partitions.iter().all(|&(topic, number)| {
+                let partition = self.model.topics[topic].partition(number);
+                partition.is_some_and(|it| it.leader.is_some() && it.isr.len() == it.replicas.len())
+            }) && group.claim.is_certain
+                && self.model.ids(|node| !node.is_running()).is_empty()
         })
     }
 

@@ -76,7 +76,7 @@ pub(super) fn is_known(line: &str, has_root_prompt: bool) -> bool {
     // The tail of a log can begin with "% of total time)".
     let number = prompt.rsplit([' ', '(']).next().and_then(|word| word.strip_suffix('%'));
     let is_percentage = number.is_some_and(|number| {
-        number.starts_with(|c: char| c.is_ascii_digit())
+        number.starts_with(|c: char| c.is_ascii_digit() || c == '.')
             || number.is_empty() && command.ends_with(')') && !command.contains("$(")
     });
     let is_remark = prompt.starts_with('#') && !(has_root_prompt && prompt == "#") || is_percentage;
