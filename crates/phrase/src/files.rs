@@ -178,6 +178,8 @@ messages! {
     no_other_nodes() = FilesNoOtherNodes;
     #[doc(hidden)]
     assumed_nodes(ids) = FilesAssumedNodes;
+    assumed_node() = FilesAssumedNode;
+    assumed_cluster(cluster) = FilesAssumedCluster;
     #[doc(hidden)]
     configuration_limits() = FilesConfigurationLimits;
     #[doc(hidden)]

@@ -165,7 +165,7 @@ fn server_properties_speak_for_their_own_broker() {
         alone,
         json!({}),
         None,
-        "A 3-broker|combined|Node 2, 3 is assumed|min.insync.replicas=3|!secret",
+        "Assumed: A 3-broker|combined|(assumed)|with the same settings: 2, 3|min.insync.replicas=3|!secret",
     );
 }
 

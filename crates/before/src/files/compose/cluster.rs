@@ -29,6 +29,8 @@ pub(super) struct Node<'a> {
     pub(super) id: u32,
     pub(super) is_broker: bool,
     pub(super) is_controller: bool,
+    /// Whether the input lacks the node, which then has the settings of another.
+    pub(super) is_assumed: bool,
 }
 
 pub(super) struct Cluster<'a> {
@@ -196,7 +198,13 @@ fn add_unlisted(nodes: &mut Vec<Node<'_>>, section: &mut Section, lang: Lang) {
     let voters = service.list(VOTERS).filter_map(|voter| voter.split_once('@')?.0.parse().ok());
     for id in voters.filter(|id| *id <= NodeIds::MAX).take(MAX_BROKERS as usize) {
         if is_free(nodes, id) {
-            nodes.push(Node { service, id, is_broker: is_combined, is_controller: true });
+            nodes.push(Node {
+                service,
+                id,
+                is_broker: is_combined,
+                is_controller: true,
+                is_assumed: true,
+            });
         }
     }
     let factor =
@@ -215,6 +223,7 @@ fn add_unlisted(nodes: &mut Vec<Node<'_>>, section: &mut Section, lang: Lang) {
                 id,
                 is_broker: is_combined || !is_controller,
                 is_controller,
+                is_assumed: true,
             });
         }
     }
@@ -255,7 +264,7 @@ fn nodes<'a>(
                 (true, true)
             }
         };
-        let node = |id| Node { service, id, is_broker, is_controller };
+        let node = |id| Node { service, id, is_broker, is_controller, is_assumed: false };
         let replicas = Some(&service.replicas).filter(|it| it.is_known());
         for _ in 0..replicas.map_or(Ok(1), |it| number(it, "replicas", 0..=MAX_BROKERS, lang))? {
             match service.get("node.id").or(service.get("broker.id")).filter(|id| id.text != "-1") {

@@ -132,6 +132,9 @@ fn describe(cluster: &Cluster<'_>, section: &mut Section, lang: Lang) {
         false => text::with_separate,
     };
     section.headline = headline(lang, kafka, cluster.brokers().count(), cluster.voters);
+    if cluster.nodes.iter().any(|node| node.is_assumed) {
+        section.headline = text::assumed_cluster(lang, &section.headline);
+    }
     let card = |node: &Node<'_>| {
         let details = [
             node.is_broker.then(|| text::broker(lang, node.id)),
@@ -139,7 +142,11 @@ fn describe(cluster: &Cluster<'_>, section: &mut Section, lang: Lang) {
             node.service.get("broker.rack").map(|rack| text::rack(lang, excerpt(&rack.text))),
         ];
         NodeCard {
-            name: node.service.name.clone(),
+            name: if node.is_assumed {
+                text::assumed_node(lang)
+            } else {
+                node.service.name.clone()
+            },
             details: details.into_iter().flatten().collect(),
             broker: node.is_broker,
         }
