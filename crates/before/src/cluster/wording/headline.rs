@@ -30,9 +30,13 @@ impl Analysis {
             }
             _ => Some(self.verdict(worst, lang)),
         });
-        sentences.extend(
-            checks.iter().filter(is_reason).filter_map(|check| check.evidence.first().cloned()),
-        );
+        sentences.extend(checks.iter().filter(is_reason).filter_map(|check| {
+            let finding = check.evidence.first()?.clone();
+            // A finding that the replacement causes would fail the check.
+            let is_unrelated = matches!(self.asked, Asked::Replace(_))
+                && (check.name, check.status) == (CheckName::Replicas, CheckStatus::Warning);
+            Some(if is_unrelated { text::already(lang, finding) } else { finding })
+        }));
         if is_elr_preview(&self.model.release, &self.simulator.versions) {
             sentences.push(text::elr_preview(lang));
             let minimum = self.model.minimum_at_risk.as_ref();

@@ -52,7 +52,7 @@ pub fn is_name(word: &str) -> bool {
         && !matches!(word, "." | "..")
 }
 
-/// A name or a value that Highwater uses, shortened to one line. Any other text of the input goes through [`quote`].
+/// A name or a value that Highwater uses, shortened to one line. Any other text of the input goes through `quote`.
 #[must_use]
 pub fn excerpt(text: &str) -> String {
     let text = text.split_whitespace().take(60).collect::<Vec<_>>().join(" ");

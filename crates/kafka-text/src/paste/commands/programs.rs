@@ -74,7 +74,7 @@ pub(super) fn shows_root_prompt(line: &str) -> bool {
 pub(super) fn is_known(line: &str, has_root_prompt: bool) -> bool {
     let (prompt, command) = split_prompt(line);
     // The tail of a log can begin with "% of total time)".
-    let number = prompt.rsplit([' ', '(']).next().and_then(|word| word.strip_suffix('%'));
+    let number = prompt.rsplit([' ', '\t', '(']).next().and_then(|word| word.strip_suffix('%'));
     let is_percentage = number.is_some_and(|number| {
         number.starts_with(|c: char| c.is_ascii_digit() || c == '.')
             || number.is_empty() && command.ends_with(')') && !command.contains("$(")
