@@ -17,8 +17,6 @@ use highwater_scenario::model::Scenario;
 use highwater_scenario::{Difference, ScriptEnd, Settings, Timeline, differences};
 
 use crate::comparison::Comparison;
-#[expect(deprecated, reason = "released at this path")]
-pub use crate::compat::{changed, end};
 use crate::document::{Answer, Block};
 use crate::moment::Moment;
 #[doc(hidden)]

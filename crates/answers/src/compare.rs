@@ -13,8 +13,6 @@ use highwater_scenario::settings::{Scope, Setting};
 use crate::comparison::{Comparison, NotComparable};
 pub use columns::Columns;
 
-#[expect(deprecated, reason = "released at this path")]
-pub use crate::compat::compare;
 use crate::document::{Answer, Block, Line, Row};
 use crate::moment::Moment;
 use columns::Column;

@@ -6,8 +6,6 @@
 
 use highwater_protocol::node_ids::NodeIds;
 
-#[expect(deprecated, reason = "released at this path")]
-pub use crate::compat::write;
 use crate::document::{Answer, Block, Card, ChainStep, ChartRow, Item, Line, Piece, Row, Severity};
 
 /// Writes an answer about a cluster with these broker ids.

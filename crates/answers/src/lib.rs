@@ -16,7 +16,6 @@ pub mod changed;
 pub mod compare;
 #[doc(hidden)]
 pub mod comparison;
-mod compat;
 pub mod danger;
 mod document;
 #[doc(hidden)]

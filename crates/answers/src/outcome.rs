@@ -1,11 +1,8 @@
-//! The time to acknowledge in words, and the released functions about an outcome.
+//! The time to acknowledge in words.
 
 use highwater_phrase::outcome::duration;
 use highwater_phrase::{Lang, caption};
 use highwater_protocol::lag::Millis;
-
-#[expect(deprecated, reason = "released at this path")]
-pub use crate::compat::{change, changed_settings, figures, remarks, reservation};
 
 /// A time to acknowledge. Unlike an outage, none at all is given in milliseconds.
 #[doc(hidden)]

@@ -3,7 +3,6 @@
 //! `why event 12`, `why hw-1-0`, `record m2`, `records`, `inspect broker-1`, `danger`, `windows`,
 //! `compare hw,elr`, `compare gen=hw|gen=elr&min=2`, `upgrade 3.6-zookeeper 4.4`. A mark of the picture by itself is a question, too: what somebody
 //! wants to know who presses there.
-#![expect(deprecated, reason = "`Question::Compare` was released with its type")]
 
 use std::fmt;
 use std::ops::RangeInclusive;
@@ -46,9 +45,6 @@ pub enum Question {
     /// The playground's failures under two releases, with the run's topic and producer settings.
     #[doc(hidden)]
     Upgrade(KafkaVersion, KafkaVersion),
-    /// [`Question::CompareSettings`] with the released type of settings.
-    #[deprecated(note = "use `CompareSettings`")]
-    Compare(Vec<highwater_scenario::Overrides>),
 }
 
 /// How many columns are compared.

@@ -153,6 +153,8 @@ mod tests {
     use highwater_protocol::Generation;
     use highwater_scenario::model::Scenario;
 
+    use highwater_explorer::session::KafkaSearch;
+
     use super::*;
     use crate::found::with_captions;
 
@@ -168,7 +170,7 @@ mod tests {
     fn searched(search: Search) -> Searching {
         let mut searching =
             Searching { stage: SearchStage::Working(Figures::default()), ..Searching::default() };
-        let mut run = search.request().start().expect("settings that can be explored");
+        let mut run = KafkaSearch::new(&search.request()).expect("settings that can be explored");
         while searching.is_working() {
             run.run(5_000);
             searching.hear(Ok(FromExplorer::of(&run)), 10);

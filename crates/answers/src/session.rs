@@ -12,7 +12,7 @@ use highwater_protocol::node_ids::NodeIds;
 use highwater_scenario::Settings;
 use highwater_scenario::model::Scenario;
 use highwater_scenario::{Timeline, link};
-use highwater_wire::answers::{Answered, FromAnswers, Request, ToAnswers};
+use highwater_wire::answers::{Answered, FromAnswers, Request};
 
 use crate::compare::Columns;
 use crate::danger::Windows;
@@ -40,14 +40,6 @@ impl Session {
     #[must_use]
     pub fn new() -> Session {
         Session::default()
-    }
-
-    /// Does what a message asks, and replies.
-    ///
-    /// # Errors
-    /// The reason why it can't be done.
-    pub fn handle(&mut self, message: &ToAnswers<'_>) -> Result<FromAnswers, String> {
-        self.respond(&Request::from(*message))
     }
 
     /// Handles a request.
@@ -175,10 +167,6 @@ pub fn answer(moment: Moment<'_>, question: &Question) -> Option<Answer> {
             let settings = settings.filter(|setting, _| !setting.is_of_group());
             Some(crate::upgrade::upgrade(*from, *to, &settings, moment.lang))
         }
-        #[expect(deprecated, reason = "released callers ask with it")]
-        Question::Compare(settings) => {
-            Some(compare::compare(moment, settings, &mut Columns::default()))
-        }
     }
 }
 
@@ -194,21 +182,27 @@ produce m1
 until acked m1
 ";
 
-    fn run<'a>(deeds: &'a str, scenario: &'a str) -> ToAnswers<'a> {
+    fn run(deeds: &str, scenario: &str) -> Request {
         let settings = "gen=elr";
         let fingerprint = play(scenario, settings, deeds).map_or(0, |run| run.fingerprint());
-        ToAnswers::Run { lang: Lang::En, settings, deeds, fingerprint, scenario }
+        Request::Run {
+            lang: Lang::En,
+            settings: settings.to_owned(),
+            actions: deeds.to_owned(),
+            fingerprint,
+            scenario: scenario.to_owned(),
+        }
     }
 
     fn session() -> Session {
         let mut session = Session::new();
-        let reply = session.handle(&run("3:stop 1 crash", SCENARIO));
+        let reply = session.respond(&run("3:stop 1 crash", SCENARIO));
         assert_eq!(reply, Ok(FromAnswers::Ready));
         session
     }
 
-    fn answered(session: &mut Session, message: &ToAnswers<'_>) -> Answered {
-        match session.handle(message) {
+    fn answered(session: &mut Session, message: &Request) -> Answered {
+        match session.respond(message) {
             Ok(FromAnswers::Answered(answered)) => answered,
             other => panic!("{other:?}"),
         }
@@ -216,17 +210,17 @@ until acked m1
 
     #[test]
     fn a_question_is_answered() {
-        let ask = ToAnswers::Ask { position: 99_999, question: "danger" };
+        let ask = Request::Ask { position: 99_999, question: "danger".to_owned() };
         let answered = answered(&mut session(), &ask);
         assert_eq!((answered.windows.len(), answered.html.starts_with("<h2>")), (0, true));
     }
 
     #[test]
     fn other_settings_are_compared_and_texts_are_checked() {
-        let told = answered(&mut session(), &ToAnswers::Changed { from: "gen=hw" });
+        let told = answered(&mut session(), &Request::Changed { from: "gen=hw".to_owned() });
         assert!(!told.html.is_empty());
         let scenario = "scenario x\ncluster brokerz=2\n";
-        let check = ToAnswers::Check { lang: Lang::En, scenario };
+        let check = Request::Check { lang: Lang::En, scenario: scenario.to_owned() };
         let html = answered(&mut Session::new(), &check).html;
         assert!(html.contains("line 2, column 9") && html.contains("brokers"), "{html}");
     }
@@ -236,36 +230,36 @@ until acked m1
         let mut session = Session::new();
         // With one replica, what is in its page cache only is lost with the power.
         let alone = SCENARIO.replace("rf=2", "rf=1");
-        assert_eq!(session.handle(&run("", &alone)), Ok(FromAnswers::Ready));
-        let ask = ToAnswers::Ask { position: 0, question: "windows" };
+        assert_eq!(session.respond(&run("", &alone)), Ok(FromAnswers::Ready));
+        let ask = Request::Ask { position: 0, question: "windows".to_owned() };
         assert_eq!(answered(&mut session, &ask).windows, [(2, 3)]);
     }
 
     #[test]
     fn what_can_not_be_done_is_said() {
-        let said = |message: ToAnswers<'_>, reason: &str| {
-            assert_eq!(session().handle(&message), Err(reason.to_owned()));
+        let said = |message: Request, reason: &str| {
+            assert_eq!(session().respond(&message), Err(reason.to_owned()));
         };
-        let ask = |question| ToAnswers::Ask { position: 1, question };
+        let ask = |question: &str| Request::Ask { position: 1, question: question.to_owned() };
         said(ask("who"), "`who` is no question");
         said(ask("compare hw"), "2 to 4 columns can be compared, not 1");
         said(ask("record nobody"), "`record nobody` is not here");
         let wrong = format!("{SCENARIO}nonsense\n");
         said(run("", &wrong), "the scenario has a mistake in line 6");
         said(run("0:start 1", SCENARIO), "a deed was refused");
-        assert_eq!(Session::new().handle(&ask("danger")), Err(NO_RUN.to_owned()));
+        assert_eq!(Session::new().respond(&ask("danger")), Err(NO_RUN.to_owned()));
     }
 
     #[test]
     fn about_a_run_that_comes_out_as_another_one_nothing_is_answered() {
         let settings = "gen=elr";
-        let ToAnswers::Run { fingerprint, .. } = run("", SCENARIO) else { panic!("a run") };
-        let message = |settings, deeds, fingerprint| ToAnswers::Run {
+        let Request::Run { fingerprint, .. } = run("", SCENARIO) else { panic!("a run") };
+        let message = |settings: &str, deeds: &str, fingerprint| Request::Run {
             lang: Lang::En,
-            settings,
-            deeds,
+            settings: settings.to_owned(),
+            actions: deeds.to_owned(),
             fingerprint,
-            scenario: SCENARIO,
+            scenario: SCENARIO.to_owned(),
         };
         for (message, reason) in [
             (message(settings, "", fingerprint + 1), "the run came out as another one"),
@@ -274,13 +268,16 @@ until acked m1
         ] {
             // There was a run before, which is not the one that is shown now.
             let mut session = session();
-            assert_eq!(session.handle(&message), Err(reason.to_owned()));
+            assert_eq!(session.respond(&message), Err(reason.to_owned()));
             for question in ["danger", "windows", "record m1"] {
-                let told = answered(&mut session, &ToAnswers::Ask { position: 9, question });
+                let told = answered(
+                    &mut session,
+                    &Request::Ask { position: 9, question: question.to_owned() },
+                );
                 assert!(told.html.contains(Label::RunLost.text(Lang::En)), "{}", told.html);
                 assert_eq!((told.endangered, told.windows), (Vec::new(), Vec::new()));
             }
-            assert!(session.handle(&ToAnswers::Changed { from: "" }).is_err());
+            assert!(session.respond(&Request::Changed { from: String::new() }).is_err());
         }
     }
 }

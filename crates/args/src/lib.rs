@@ -1,6 +1,5 @@
 //! Command-line arguments that the `highwater` command and the lab share.
 
-mod compat;
 #[doc(hidden)]
 pub mod completion;
 mod settings;
@@ -11,8 +10,6 @@ pub mod versions;
 use clap::{Command, Parser};
 pub use clap_complete::Shell;
 
-#[expect(deprecated, reason = "released at this path")]
-pub use compat::{AcksArgs, BrokersArgs, SettingsArgs, TopicArgs, completions};
 #[doc(hidden)]
 pub use settings::{
     ClusterFlags, FlagsWithoutVersion, ProducerFlags, SettingFlags, TopicFlags, VersionFlags,

@@ -26,7 +26,7 @@ pub struct AnalysisError {
 
 impl AnalysisError {
     fn new(mut error: cluster::Error, texts: &[impl AsRef<str>]) -> AnalysisError {
-        AnalysisError { input: error.locate_in(texts), error }
+        AnalysisError { input: error.locate(texts), error }
     }
 }
 

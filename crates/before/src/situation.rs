@@ -8,7 +8,6 @@ pub struct Situation {
     pub name: String,
     /// The ids that brokers have in the text, by their number in the engine.
     pub(crate) ids: Vec<u32>,
-    pub(crate) case: usize,
     pub(crate) min_isr: u8,
 }
 

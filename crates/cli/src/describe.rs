@@ -4,7 +4,7 @@ use std::fmt::Write;
 
 use highwater_engine::command::Command;
 use highwater_engine::{Cluster, Fact};
-use highwater_kafka_text::election::{self, ElectionScope};
+use highwater_kafka_text::election;
 use highwater_kafka_text::{Filter, checkpoint, groups, quorum, reassignment, topics};
 use highwater_scenario::{FrameCause, Timeline};
 
@@ -62,7 +62,7 @@ fn elections(timeline: &Timeline, until: usize) -> String {
         });
         let name = timeline.last().config().partition_name(partition);
         let outcome = (name, refused.map_or(Ok(()), Err));
-        text.push_str(&election::outcome(kind, ElectionScope::Named, &[outcome]));
+        text.push_str(&election::outcome(kind, &[outcome]));
     }
     text
 }

@@ -1,5 +1,4 @@
 //! Texts, links and calls of a released version give what they gave then.
-#![allow(deprecated)]
 
 use std::collections::BTreeSet;
 use std::fs;
@@ -9,11 +8,9 @@ use std::rc::Rc;
 
 use expect_test::expect_file;
 use highwater_scenario::branches::Deed;
-use highwater_scenario::link::{Link, RunLink, compression};
+use highwater_scenario::link::{Link, compression};
 use highwater_scenario::model::Scenario;
-use highwater_scenario::{
-    Held, Overrides, ScriptEnd, Settings, Timeline, failures, library, parse,
-};
+use highwater_scenario::{Held, ScriptEnd, Settings, Timeline, failures, library};
 use rayon::prelude::*;
 use serde_json::Value;
 
@@ -22,27 +19,15 @@ const RELEASES: [&str; 5] = ["fdaeafd", "588ab220", "06841c04", "e6668579", "d00
 /// This release pins only stored data.
 const STORED_DATA: &str = "ede79da1";
 
-/// The programs of these releases call what are now deprecated adapters, so their runs and links go through those.
-const WITH_ADAPTERS: [&str; 2] = ["fdaeafd", "588ab220"];
-
-fn play(release: &str, text: &str, settings: &str) -> Option<Timeline> {
-    if WITH_ADAPTERS.contains(&release) {
-        return Timeline::play(Rc::new(parse(text).ok()?), Overrides::read(settings).ok()?).ok();
-    }
+fn play(text: &str, settings: &str) -> Option<Timeline> {
     Timeline::run(Rc::new(Scenario::parse(text).ok()?), Settings::read(settings).ok()?).ok()
 }
 
 /// The link after it has been opened, and its run.
-fn open(release: &str, address: &str) -> Option<(Link, Timeline)> {
+fn open(address: &str) -> Option<(Link, Timeline)> {
     let mut link = Link::read(address);
     let text = link.text.as_deref().map(str::to_owned).or_else(|| built_in(&link.slug));
     let text = text.as_deref().unwrap_or(library::FREE_PLAY);
-    if WITH_ADAPTERS.contains(&release) {
-        let mut adapter = RunLink::read(address);
-        let run = adapter.play(Rc::new(parse(text).ok()?)).ok()?;
-        (link.at, link.notes) = (adapter.at, adapter.notes);
-        return Some((link, run));
-    }
     let run = link.play(Rc::new(Scenario::parse(text).ok()?)).ok()?;
     Some((link, run))
 }
@@ -94,7 +79,7 @@ fn changed_runs(release: &str) -> String {
         let current = built_in(Scenario::parse(&released).expect(&row).slug())
             .filter(|_| !fields[0].starts_with("user-actions"));
         for (text, source) in [released].into_iter().chain(current).zip(["released", "library"]) {
-            let run = play(release, &text, fields[1]).expect(&row);
+            let run = play(&text, fields[1]).expect(&row);
             let captions: Vec<usize> = run.narrations().map(|(position, _)| position).collect();
             let found = format!("{:016x} {captions:?}", run.fingerprint());
             let failed = run.expectations().iter().any(|one| one.held == Held::No)
@@ -119,7 +104,7 @@ fn changed_links(release: &str) -> String {
     let mut changed = String::new();
     for row in rows(release, "links.txt") {
         let (address, expected) = row.split_once(' ').expect(&row);
-        let (link, run) = open(release, address).expect(address);
+        let (link, run) = open(address).expect(address);
         let (wanted, unread) = run.model().parse_deeds(&link.deeds);
         let actions = |deeds: &[Deed]| deeds.iter().map(|it| it.act.clone()).collect::<Vec<_>>();
         assert_eq!((actions(run.deeds()), unread), (actions(&wanted), ""), "{address}");

@@ -2,7 +2,6 @@
 //!
 //! The simulation numbers large ids from 0 and uses small ones as they are. The small ones here do not start at 0,
 //! or a position that is printed instead of an id would look right.
-#![allow(deprecated, reason = "these tests also cover the released adapters")]
 
 use std::collections::BTreeSet;
 use std::path::Path;
@@ -22,7 +21,7 @@ use highwater_scenario::renumber::{first_partition_ids, renumber};
 use highwater_scenario::{Timeline, history, library};
 use highwater_scene::Mark;
 use highwater_scene::diagram::PictureSize;
-use highwater_wire::answers::ToAnswers;
+use highwater_wire::answers::Request;
 
 type Ids = [u32; 6];
 
@@ -152,23 +151,23 @@ fn answers(text: &str, run: &Timeline, questions: impl Iterator<Item = String>) 
     let (mut session, fingerprint) = (Session::new(), run.fingerprint());
     let deeds = &run.model().format_deeds(run.deeds());
     session
-        .handle(&ToAnswers::Run {
+        .respond(&Request::Run {
             lang: Lang::En,
-            settings: "",
-            deeds,
+            settings: String::new(),
+            actions: deeds.to_owned(),
             fingerprint,
-            scenario: text,
+            scenario: text.to_owned(),
         })
         .unwrap();
-    let mut ask = |request: ToAnswers<'_>| match session.handle(&request) {
+    let mut ask = |request: Request| match session.respond(&request) {
         Ok(highwater_wire::answers::FromAnswers::Answered(answer)) => {
             answer.html.replace('<', "\n<")
         }
         other => panic!("{other:?}"),
     };
-    let changed = ask(ToAnswers::Changed { from: "rf=1" });
+    let changed = ask(Request::Changed { from: "rf=1".to_owned() });
     questions
-        .map(|question| ask(ToAnswers::Ask { position: run.len(), question: &question }))
+        .map(|question| ask(Request::Ask { position: run.len(), question: question.to_owned() }))
         .chain([changed])
         .collect()
 }
@@ -204,8 +203,7 @@ fn the_worker_answers_about_a_shared_run_with_the_configured_ids() {
 
 /// These are what figures, the editor and the npm package call.
 #[test]
-fn figures_and_reports_ignore_the_ids_of_another_cluster() {
-    let _other = NodeIds::assign(vec![7_000]).1.enter();
+fn figures_and_reports_use_the_ids_of_their_cluster() {
     assert_renamed("figure", |ids| {
         let figure = Figure::parse(&fill(SCENARIO, ids), Settings::NONE).unwrap();
         let (take, lang) = (figure.take().unwrap(), Lang::En);

@@ -1,10 +1,10 @@
 //! Every word that the explorer has for machines is a sentence for people, in both languages.
-#![allow(deprecated, reason = "these tests also cover the released adapters")]
 
 use highwater_explorer::kafka::{Assumption, Disturbance, Forbidden, Guard, MoveTarget, Step};
 use highwater_explorer::map::Measure;
-use highwater_phrase::{Label, Lang, operator, schedule};
+use highwater_phrase::{Label, Lang, Locale, operator, schedule};
 use highwater_protocol::BrokerId;
+use highwater_protocol::node_ids::NodeIds;
 use highwater_scenario::library;
 
 #[test]
@@ -32,7 +32,7 @@ fn every_step_is_a_sentence() {
     ];
     for step in steps.into_iter().chain(faults.into_iter().map(Step::Fault)) {
         for lang in [Lang::Ko, Lang::En] {
-            let sentence = operator::step(lang, &step.to_string());
+            let sentence = Locale::new(lang, &NodeIds::default()).operator_step(&step.to_string());
             assert!(sentence.ends_with('.'), "{step}: {sentence}");
             let numbers = step.to_string();
             let number = numbers.split(' ').nth(1);

@@ -121,10 +121,6 @@ impl Consumer {
     }
 }
 
-/// Former name of [`ConsumerAnswer`].
-#[deprecated(note = "use `ConsumerAnswer`")]
-pub type Told = ConsumerAnswer;
-
 /// What a consumer needs to validate its position after a leader change.
 ///
 /// Kafka's consumer sends `OffsetForLeaderEpoch` after every leader change. Here the check travels with the fetch, and only a

@@ -9,7 +9,3 @@ pub enum Idempotence {
     /// It does, for `acks=all`: a leader recognizes a retry.
     On,
 }
-
-/// Former path of [`crate::client::Numbering`].
-#[deprecated(note = "use `client::Numbering`")]
-pub type Numbering = crate::client::Numbering;

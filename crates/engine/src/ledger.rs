@@ -399,7 +399,3 @@ impl Ledger {
         id
     }
 }
-
-/// Former name of [`ProduceOutcome`].
-#[deprecated(note = "use `ProduceOutcome`")]
-pub type Outcome = ProduceOutcome;

@@ -70,7 +70,6 @@ pub mod client;
 mod clock;
 pub mod cluster;
 pub mod command;
-mod compat;
 pub mod config;
 pub mod consumer;
 mod controller;
@@ -135,39 +134,3 @@ pub use config::{ClusterConfig, PartitionId};
 pub use event::{Event, EventId, Fact, Weight};
 #[doc(hidden)]
 pub use fact::Category;
-
-/// Deprecated paths of items that have moved.
-pub mod client_metadata {
-    /// Former path of [`crate::image::KnownLeader`].
-    #[deprecated(note = "use `image::KnownLeader`")]
-    pub type KnownLeader = crate::image::KnownLeader;
-
-    /// Former path of [`crate::client::ClientMetadata`].
-    #[deprecated(note = "use `client::ClientMetadata`")]
-    pub type ClientMetadata = crate::client::ClientMetadata;
-}
-
-/// Deprecated paths of items that have moved.
-pub mod control {
-    /// Former path of [`highwater_protocol::controller::Controller`].
-    #[deprecated(note = "use `highwater_protocol::controller::Controller`")]
-    pub type Controller = highwater_protocol::controller::Controller;
-}
-
-/// Deprecated paths of items that have moved.
-pub mod producer {
-    /// Former path of [`crate::client::PendingProduce`].
-    #[deprecated(note = "use `client::PendingProduce`")]
-    pub type PendingProduce = crate::client::PendingProduce;
-
-    /// Former path of [`crate::client::Producer`].
-    #[deprecated(note = "use `client::Producer`")]
-    pub type Producer = crate::client::Producer;
-}
-
-/// Deprecated paths of items that have moved.
-pub mod submit {
-    /// Former path of [`crate::cluster::BATCH_RECORDS_MAX`].
-    #[deprecated(note = "use `cluster::BATCH_RECORDS_MAX`")]
-    pub const BATCH_RECORDS_MAX: u32 = crate::cluster::BATCH_RECORDS_MAX;
-}

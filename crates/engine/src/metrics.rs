@@ -232,15 +232,3 @@ fn registration_state(broker: &BrokerRegistration) -> i64 {
 fn adding(broker: &Broker, id: PartitionId) -> usize {
     broker.image.partition(id).map_or(0, |partition| partition.adding.len())
 }
-
-/// Former path of [`crate::counters::Counters`].
-#[deprecated(note = "use `counters::Counters`")]
-pub type Counters = crate::counters::Counters;
-
-/// Former path of [`crate::counters::BrokerCounters`].
-#[deprecated(note = "use `counters::BrokerCounters`")]
-pub type BrokerCounters = crate::counters::BrokerCounters;
-
-/// Former name of [`MetricSource`].
-#[deprecated(note = "use `MetricSource`")]
-pub type Source = MetricSource;

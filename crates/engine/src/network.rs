@@ -329,11 +329,3 @@ impl Network {
         });
     }
 }
-
-/// Former name of [`IsrReply`].
-#[deprecated(note = "use `IsrReply`")]
-pub type IsrAnswer = IsrReply;
-
-/// Former name of [`highwater_protocol::isr::AlteredPartition`].
-#[deprecated(note = "use `highwater_protocol::isr::AlteredPartition`")]
-pub type IsrState = highwater_protocol::isr::AlteredPartition;

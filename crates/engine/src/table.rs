@@ -299,14 +299,6 @@ impl<K: Ord, V> Queue<K, V> {
     }
 }
 
-/// Former name of [`SmallMap`].
-#[deprecated(note = "use `SmallMap`")]
-pub type Table<K, V> = SmallMap<K, V>;
-
-/// Former name of [`SmallSet`].
-#[deprecated(note = "use `SmallSet`")]
-pub type Members<K> = SmallSet<K>;
-
 #[cfg(test)]
 mod tests {
     use super::*;

@@ -109,7 +109,3 @@ pub(crate) fn marker_name(name: &str, end: TransactionEnd, number: usize) -> Rc<
         _ => format!("{name}-{}-{number}", end.name()).into(),
     }
 }
-
-/// Former name of [`TransactionPart`].
-#[deprecated(note = "use `TransactionPart`")]
-pub type Part = TransactionPart;

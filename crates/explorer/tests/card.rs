@@ -128,7 +128,7 @@ fn it_does_not_matter_who_is_down() {
             assert_eq!(search.run_to_answer(), Status::Violated(0));
             let faults = search.violation(0).map(|found| found.faults as u8);
             // The least is not more if anything may go wrong.
-            assert_eq!(faults.map(Fewest::Faults), Some(figure.fewest), "{figure} {down}");
+            assert_eq!(faults.map(Fewest::Faults), Some(figure.fewest), "{figure} {down:?}");
         }
     }
 }

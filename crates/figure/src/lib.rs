@@ -9,7 +9,6 @@
 
 mod beat;
 mod comparison;
-mod compat;
 mod controls;
 mod division;
 mod edits;
@@ -67,8 +66,6 @@ pub struct Figure {
     scenario: Rc<Scenario>,
     /// The reader's own settings come before all.
     settings: Settings,
-    /// Both as the released types, once a caller has asked for them.
-    released: compat::Released,
     division: Division,
     takes: Vec<Take>,
     /// Which one is shown.
@@ -108,15 +105,7 @@ impl Figure {
         let mut takes: Vec<Take> = sides.iter().filter_map(play).collect();
         picture::align(&mut takes);
         let own = sides.iter().position(|side| side.is_chosen);
-        Figure {
-            scenario,
-            settings,
-            released: Default::default(),
-            division,
-            takes,
-            side: own.unwrap_or(0),
-            comparison: None,
-        }
+        Figure { scenario, settings, division, takes, side: own.unwrap_or(0), comparison: None }
     }
 
     /// Plays a scenario that names a generation under a release, unless that changes its story.

@@ -7,32 +7,6 @@ use highwater_scenario::condition::Claim;
 use highwater_scenario::model::Scenario;
 use highwater_scenario::{PredictedValue, Prediction, Subject};
 
-#[expect(deprecated, reason = "released at this path")]
-pub use crate::compat::question;
-
-/// The labels of a figure's buttons and menu.
-pub const LABELS: [Label; 19] = [
-    Label::FigureNext,
-    Label::FigureBack,
-    Label::FigureAgain,
-    Label::FigureMore,
-    Label::FigureTakeOver,
-    Label::FigureTable,
-    Label::FigurePicture,
-    Label::FigureSides,
-    Label::FigureLost,
-    Label::FigureStuck,
-    Label::CopyFor,
-    Label::CopyBlock,
-    Label::CopyPicture,
-    Label::CopyFrame,
-    Label::CopyCodePen,
-    Label::CopyLink,
-    Label::CopyMermaid,
-    Label::SavePicture,
-    Label::Copied,
-];
-
 /// What a script asks.
 #[must_use]
 #[doc(hidden)]

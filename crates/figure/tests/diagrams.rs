@@ -1,10 +1,10 @@
 //! The diagram of every scene in the library can be read, and shows what its caption is about.
-#![allow(deprecated, reason = "these tests also cover the released adapters")]
 
 use highwater_engine::Node;
 use highwater_figure::{Figure, Take};
-use highwater_phrase::{Lang, picture};
+use highwater_phrase::{Lang, Locale};
 use highwater_protocol::BrokerId;
+use highwater_protocol::node_ids::NodeIds;
 use highwater_scenario::Settings;
 use highwater_scenario::library;
 use highwater_scene::diagram::{Drawing, PictureSize};
@@ -33,7 +33,7 @@ fn missing_nodes(caption: &str, drawing: &Drawing, lang: Lang) -> Vec<String> {
     let is_named = |name: &String| {
         caption.split(&name.to_lowercase()).skip(1).any(|rest| !rest.starts_with(['개', '대']))
     };
-    (nodes.map(|node| picture::name(lang, node)).filter(is_named))
+    (nodes.map(|node| Locale::new(lang, &NodeIds::default()).heading(node)).filter(is_named))
         .filter(|name| !labels.iter().any(|(label, _)| label.starts_with(name)))
         .map(|name| format!("{name} is not drawn"))
         .collect()
@@ -66,7 +66,7 @@ fn check_scene(take: &Take, scene: usize) -> Vec<String> {
                     .iter()
                     .any(|one| drawing.route(node, node, one.id, None).is_none())
                 {
-                    found.push(format!("broker {node} or a partition is hidden"));
+                    found.push(format!("{node:?} or a partition is hidden"));
                 }
             }
             let size = PictureSize { width, height: diagram.interactive().preferred_height() };

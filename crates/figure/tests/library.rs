@@ -1,5 +1,4 @@
 //! Every scenario of the library as a figure: it can be watched, asked and switched, in both languages.
-#![allow(deprecated, reason = "these tests also cover the released adapters")]
 
 use highwater_figure::{Figure, Film, Palette, STYLE, Take};
 use highwater_phrase::Lang;
@@ -24,6 +23,12 @@ fn everywhere(look: impl Fn(&str, &Figure, &Take)) {
     }
 }
 
+/// The picture on which a scene ends.
+fn last_picture(figure: &Figure, scene: usize, room: PictureSize, lang: Lang) -> String {
+    let beats = figure.take().expect("it can be played").scenes()[scene].beats.len();
+    figure.picture((scene, beats - 1), room, false, lang)
+}
+
 #[test]
 fn a_scene_can_be_watched_in_five_seconds() {
     everywhere(|slug, _, take| {
@@ -45,12 +50,11 @@ fn numbers<'a>(svg: &'a str, name: &str) -> Vec<i32> {
 
 #[test]
 fn a_picture_keeps_to_its_room_and_has_a_place_for_every_broker() {
-    everywhere(|slug, _, take| {
+    everywhere(|slug, figure, take| {
         for room in [WIDE, NARROW] {
             for scene in 0..take.scenes().len() {
                 let view = take.view(scene, usize::MAX);
-                let sketch = take.sketch(&view, None, None, room, Lang::Ko);
-                let svg = Take::svg(&sketch, &[], "");
+                let svg = last_picture(figure, scene, room, Lang::Ko);
                 assert!(
                     numbers(&svg, "y").iter().all(|y| *y <= room.height),
                     "{slug}, {room:?}\n{svg}"
@@ -91,9 +95,7 @@ fn line_of(svg: &str, text: &str) -> i32 {
 fn names_of_partitions_have_a_line_of_their_own_on_a_phone() {
     let text = library::text("second-partition").expect("it is in the library");
     let figure = Figure::parse(&text, Settings::default()).expect("it can be read");
-    let take = figure.take().expect("it can be played");
-    let view = take.view(0, usize::MAX);
-    let svg = Take::svg(&take.sketch(&view, None, None, NARROW, Lang::Ko), &[], "");
+    let svg = last_picture(&figure, 0, NARROW, Lang::Ko);
     assert!(line_of(&svg, "orders-0") + 14 <= line_of(&svg, "브로커 0"), "{svg}");
 }
 
@@ -122,12 +124,10 @@ fn flags(svg: &str) -> Vec<Flag> {
 #[test]
 fn the_question_beside_a_number_covers_no_other() {
     let asked = std::cell::Cell::new(0);
-    everywhere(|slug, _, take| {
+    everywhere(|slug, figure, take| {
         for (room, lang) in [(WIDE, Lang::Ko), (WIDE, Lang::En), (NARROW, Lang::Ko)] {
             for scene in 0..take.scenes().len() {
-                let view = take.view(scene, usize::MAX);
-                let mark = take.asked(scene, lang);
-                let svg = Take::svg(&take.sketch(&view, None, mark, room, lang), &[], "");
+                let svg = last_picture(figure, scene, room, lang);
                 let flags = flags(&svg);
                 for Flag { place, question } in &flags {
                     let Some((left, right)) = question else { continue };
@@ -166,9 +166,7 @@ fn every_number_and_record_can_be_asked_about() {
     everywhere(|slug, figure, take| {
         let mut count = 0;
         for scene in 0..take.scenes().len() {
-            let svg = {
-                figure.picture((scene, take.scenes()[scene].beats.len() - 1), WIDE, false, Lang::En)
-            };
+            let svg = last_picture(figure, scene, WIDE, Lang::En);
             // The logs can be empty, at the start or after a loss, while the clients' lanes have records.
             let has_record = svg.contains("<g class=\"c");
             assert!(!has_record || svg.contains("data-mark=\""), "{slug}, scene {scene}");

@@ -25,34 +25,10 @@ fn exception(name: &str, error: ErrorCode) -> (&'static str, String) {
     }
 }
 
-/// What the tool was asked to elect leaders for.
-#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
-pub enum ElectionScope {
-    /// Partitions by name (`--topic`, `--path-to-json-file`).
-    Named,
-    /// All of them (`--all-topic-partitions`): those that need no election are not spoken of.
-    All,
-}
-
-/// What the tool says last, on its error output and before a stack trace, if a partition failed; it
-/// exits with 1 then.
-#[must_use]
-pub fn failure(outcomes: &[(String, Result<(), ErrorCode>)]) -> Option<String> {
-    let failed = |result: &Result<(), ErrorCode>| {
-        result.is_err_and(|error| error != ErrorCode::ElectionNotNeeded)
-    };
-    let count = outcomes.iter().filter(|(_, result)| failed(result)).count();
-    (0 < count).then(|| format!("{count} replica(s) could not be elected\n"))
-}
-
 /// The lines for the outcomes of an election, one outcome a partition: first those that were
 /// elected, then those that needed none, then the failures.
 #[must_use]
-pub fn outcome(
-    election: Election,
-    asked: ElectionScope,
-    outcomes: &[(String, Result<(), ErrorCode>)],
-) -> String {
+pub fn outcome(election: Election, outcomes: &[(String, Result<(), ErrorCode>)]) -> String {
     let names = |wanted: &dyn Fn(&Result<(), ErrorCode>) -> bool| {
         let matching = outcomes.iter().filter(|(_, result)| wanted(result));
         matching.map(|(name, _)| name.as_str()).collect::<Vec<_>>().join(", ")
@@ -66,7 +42,7 @@ pub fn outcome(
         ));
     }
     let not_needed = names(&|result| *result == Err(ErrorCode::ElectionNotNeeded));
-    if asked == ElectionScope::Named && !not_needed.is_empty() {
+    if !not_needed.is_empty() {
         text.push_str(&format!("Valid replica already elected for partitions {not_needed}\n"));
     }
     for (name, result) in outcomes {
@@ -83,7 +59,3 @@ pub fn outcome(
     }
     text
 }
-
-/// Former name of [`ElectionScope`].
-#[deprecated(note = "use `ElectionScope`")]
-pub type Asked = ElectionScope;

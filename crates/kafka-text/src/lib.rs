@@ -7,7 +7,6 @@
 pub mod checkpoint;
 #[doc(hidden)]
 pub mod commands;
-mod compat;
 pub mod described;
 pub mod election;
 pub mod groups;

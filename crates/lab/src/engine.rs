@@ -15,11 +15,8 @@ use highwater_protocol::lag::Millis;
 use highwater_protocol::{KafkaVersion, PartitionId, RecordId};
 use highwater_scenario::Settings;
 use highwater_scenario::model::{Scenario, Statement};
-use highwater_scenario::retold::with_settings;
 use highwater_scenario::{Action, Fit, Timeline};
 
-#[expect(deprecated, reason = "released at this path")]
-pub use crate::compat::{play, second_side, witness};
 use crate::metadata_loss::LossReport;
 use crate::names::names_of;
 use crate::plans;
@@ -152,25 +149,6 @@ fn intermediate_states(
     }
     states.pop();
     states
-}
-
-/// A scenario as it is under the second of the settings that it compares; `None` where it compares nothing.
-#[must_use]
-#[doc(hidden)]
-pub fn other_side(scenario: &Scenario) -> Option<Scenario> {
-    let [_, second] = scenario.contrast()?;
-    let settings = scenario.effective_settings(&second);
-    let mut scenario = with_settings(scenario, &second);
-    scenario.script_mut().retain(|statement| statement.under.over(&settings) == settings);
-    for statement in scenario.script_mut() {
-        statement.under = Settings::NONE;
-        if let Action::Command(command) = &statement.action
-            && let Some(command) = second.command(command)
-        {
-            statement.action = Action::Command(command);
-        }
-    }
-    Some(scenario)
 }
 
 /// The scenario with some time behind its end: a real cluster isn't looked at in the same millisecond either.

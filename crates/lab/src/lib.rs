@@ -50,7 +50,6 @@ mod voters;
 mod zookeeper;
 
 pub mod compare;
-mod compat;
 pub mod engine;
 pub mod page;
 pub mod program;

@@ -9,7 +9,6 @@ use highwater_scenario::failures::Failure;
 use highwater_scenario::link::Link;
 use highwater_scenario::{conformance, library};
 
-pub use crate::compat::page;
 use crate::engine;
 use crate::releases::number;
 use crate::resolve::without_roles;

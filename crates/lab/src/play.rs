@@ -277,8 +277,6 @@ impl RealPlayer<'_> {
             | Action::Say(_)
             | Action::Predict(_)
             | Action::Reveal => Ok(true),
-            #[expect(deprecated, reason = "only a released scenario has these")]
-            Action::Controls(_) | Action::Deploy(_) | Action::KeepTiming(_) => Ok(true),
         }
     }
 

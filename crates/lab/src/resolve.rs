@@ -15,9 +15,6 @@ use highwater_scenario::roles::BrokerRef;
 use highwater_scenario::run::Executed;
 use highwater_scenario::{Action, Fit, ScriptEnd, Timeline, judge};
 
-#[expect(deprecated, reason = "released at this path")]
-pub use crate::compat::resolved;
-
 /// The script of a run without roles, loops and restrictions, with the run's settings as its own.
 #[must_use]
 #[doc(hidden)]

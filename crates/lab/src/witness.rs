@@ -9,9 +9,6 @@ use highwater_protocol::control::{LeaderRecoveryState, PartitionRegistration};
 use highwater_protocol::node_ids::NodeIds;
 use highwater_scenario::Settings;
 
-#[expect(deprecated, reason = "released at this path")]
-pub use crate::compat::state;
-
 /// What a cluster did.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub struct Witness {

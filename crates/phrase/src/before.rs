@@ -197,7 +197,6 @@ messages! {
     wait_plan() = BeforeWaitPlan;
     wait_outage() = BeforeWaitOutage;
     wait_loss() = BeforeWaitLoss;
-    command() = BeforeCommand;
 
     // Assumptions
     assumptions() = BeforeAssumptions;
@@ -216,15 +215,12 @@ messages! {
     scenario_ready(partition) = BeforeScenarioReady;
 
     // Errors in the input and the options
-    other_file(kind) = BeforeOtherFile;
     invalid_version(found) = BeforeInvalidVersion;
     contradiction() = BeforeContradiction;
     invalid_racks(found) = BeforeInvalidRacks;
     unknown_broker(id) = BeforeUnknownBroker;
     invalid_option(found) = BeforeInvalidOption;
     invalid_time(found) = BeforeInvalidTime;
-    #[deprecated(note = "an error names the one limit that was exceeded")]
-    too_large(megabytes, partitions, count) = BeforeTooLarge;
     expect_field(field) = BeforeExpectField;
     expect_number(field) = BeforeExpectNumber;
     expect_topic_name() = BeforeExpectTopicName;

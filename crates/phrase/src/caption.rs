@@ -6,10 +6,6 @@ use highwater_engine::Node;
 use highwater_protocol::produce::Acks;
 
 use crate::Locale;
-#[expect(deprecated, reason = "released at this path")]
-pub use crate::compat::caption::{broker, link, node, parked};
-#[expect(deprecated, reason = "released at this path")]
-pub use crate::compat::set;
 use crate::compose::{TextValue, grouped, template, text};
 use crate::lang::Lang;
 
@@ -207,21 +203,6 @@ pub fn epoch(lang: Lang, epoch: u32) -> String {
 #[must_use]
 pub fn epoch_start(lang: Lang, epoch: u32, start: u32) -> String {
     text!(lang, EpochStart { epoch, start })
-}
-
-/// How many records lie in a gap that isn't drawn.
-#[must_use]
-pub fn more(lang: Lang, count: u32) -> String {
-    text!(lang, MoreRecords { count })
-}
-
-/// So many records.
-#[must_use]
-pub fn records(lang: Lang, count: u32) -> String {
-    match count {
-        1 => text!(lang, RecordsOne { count }),
-        _ => text!(lang, RecordsMany { count }),
-    }
 }
 
 /// The consumer's next offset.

@@ -15,8 +15,6 @@ use crate::Locale;
 use crate::argument::List;
 use crate::argument::Set;
 use crate::caption::acks;
-#[expect(deprecated, reason = "released at this path")]
-pub use crate::compat::cause::{log_end_of, root};
 use crate::compose::{TextValue, said, text};
 use crate::keys::Key;
 use crate::lang::Lang;

@@ -162,8 +162,6 @@ messages! {
     single_broker(id) = FilesSingleBroker;
     combined_first(count) = FilesCombinedFirst;
     fewer_voters(count) = FilesFewerVoters;
-    #[deprecated(note = "ZooKeeper is modelled in every release that has it")]
-    zookeeper_as_kraft() = FilesZookeeperAsKraft;
     controller_racks() = FilesControllerRacks;
     racks_dropped() = FilesRacksDropped;
     compose_limits() = FilesComposeLimits;

@@ -20,20 +20,6 @@ pub fn short(lang: Lang, generation: Generation) -> &'static str {
     }
 }
 
-/// What is particular about it, in a few words.
-#[must_use]
-pub fn rule(lang: Lang, generation: Generation) -> &'static str {
-    let key = match generation {
-        Generation::Hw => Key::RuleHw,
-        Generation::Kip101 => Key::RuleKip101,
-        Generation::Kip279 => Key::RuleKip279,
-        Generation::Kip320 => Key::RuleKip320,
-        Generation::Strict => Key::RuleStrict,
-        Generation::Elr => Key::RuleElr,
-    };
-    said(lang, key)
-}
-
 /// What the controller calls a broker that it doesn't count on: fencing came with KRaft.
 #[must_use]
 pub fn fenced(kafka: impl Into<KafkaVersion>) -> Label {

@@ -2,8 +2,6 @@
 
 use crate::Locale;
 use crate::argument::Set;
-#[expect(deprecated, reason = "released at this path")]
-pub use crate::compat::inspect::{copies, no_copy};
 use crate::compose::{TextValue, said, text};
 use crate::keys::Key;
 use crate::lang::Lang;

@@ -24,7 +24,6 @@ macro_rules! labels {
 
         impl Label {
             /// Every label.
-            #[allow(deprecated, reason = "it lists the deprecated labels, too")]
             pub const ALL: &'static [Label] = &[$(Label::$name,)*];
         }
     };

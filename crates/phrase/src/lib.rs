@@ -39,7 +39,6 @@ pub mod cause;
 pub mod cli;
 pub mod cluster;
 pub mod compare;
-mod compat;
 mod compose;
 pub mod danger;
 pub mod difference;

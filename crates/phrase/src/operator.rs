@@ -4,8 +4,6 @@
 
 use crate::Locale;
 use crate::argument::List;
-#[expect(deprecated, reason = "released at this path")]
-pub use crate::compat::operator::step;
 use crate::compose::{said, text};
 use crate::keys::Key;
 use crate::lang::Lang;

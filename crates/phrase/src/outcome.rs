@@ -7,11 +7,6 @@ use highwater_protocol::lag::Millis;
 use crate::Locale;
 use crate::capacity;
 use crate::caption;
-#[expect(deprecated, reason = "released at this path")]
-pub use crate::compat::{
-    findings::{Finding, Relation, comparison},
-    outcome::{given_up, skipped},
-};
 use crate::compose::text;
 use crate::lang::Lang;
 use crate::step::Clause;

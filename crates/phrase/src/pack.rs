@@ -95,40 +95,6 @@ pub fn is_installed(lang: Lang) -> bool {
     shelf(lang).words(lang).is_some()
 }
 
-/// Whether a language's catalog is missing.
-#[deprecated(note = "catalogs are installed whole: use `is_installed`")]
-#[must_use]
-pub fn is_partial(lang: Lang) -> bool {
-    !is_installed(lang)
-}
-
-/// Installs the catalog that `part` returned.
-///
-/// # Errors
-/// If `text` is not this build's catalog.
-#[deprecated(note = "catalogs are installed whole: use `install`")]
-pub fn install_part(lang: Lang, text: String) -> Result<(), OtherWords> {
-    if !is_valid(lang.tag(), &text) {
-        return Err(OtherWords);
-    }
-    install(lang, text)
-}
-
-/// Always false: an installed catalog has every message.
-#[deprecated(note = "catalogs are installed whole: use `is_installed`")]
-#[must_use]
-pub fn was_lacking() -> bool {
-    false
-}
-
-/// Calls `run` and returns the whole catalog.
-#[cfg(feature = "embedded")]
-#[deprecated(note = "catalogs are installed whole: use `catalog`")]
-pub fn part(lang: Lang, run: impl FnOnce()) -> String {
-    run();
-    catalog(lang).to_owned()
-}
-
 /// A language's compiled catalog, for [`install`] in a program built without `embedded`.
 #[cfg(feature = "embedded")]
 #[must_use]
@@ -184,15 +150,6 @@ mod tests {
         assert!(consumed.is_some_and(|entry| entry.why.starts_with("브로커 {1b}")));
         assert_eq!(shelf.words(Lang::En), None);
         assert_eq!(shelf.entry(Lang::Ko, usize::MAX), None);
-    }
-
-    #[test]
-    #[expect(deprecated, reason = "the wrappers must keep working")]
-    fn a_part_is_the_whole_catalog() {
-        let text = part(Lang::En, || ());
-        assert_eq!(Shelf::new().install(Lang::En, text.clone()), Ok(()));
-        assert_eq!(install_part(Lang::Ko, text.clone()), Err(OtherWords));
-        assert_eq!(install_part(Lang::En, text), Ok(()));
     }
 
     #[test]

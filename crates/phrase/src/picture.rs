@@ -3,8 +3,6 @@
 use highwater_engine::Node;
 
 use crate::Locale;
-#[expect(deprecated, reason = "released at this path")]
-pub use crate::compat::picture::{leader, link, menu, name, no_link, power, record};
 use crate::compose::{messages, text};
 use crate::{Label, Lang};
 
@@ -79,12 +77,6 @@ pub fn isr(lang: Lang, size: u32, min: u32) -> [String; 4] {
         format!("ISR {size}{sign}{min}"),
         format!("{size}{sign}{min}"),
     ]
-}
-
-/// The ELR's size, longest wording first.
-#[must_use]
-pub fn elr(lang: Lang, size: u32) -> [String; 2] {
-    [text!(lang, DiagramElr { size }), format!("ELR: {size}")]
 }
 
 /// How many records a replica is behind its leader.

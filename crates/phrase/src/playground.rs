@@ -102,12 +102,6 @@ pub fn lost(lang: Lang, count: u32) -> String {
     text!(lang, PlayLost { count })
 }
 
-/// `{count} waiting`
-#[must_use]
-pub fn waiting(lang: Lang, count: u32) -> String {
-    text!(lang, PlayWaiting { count })
-}
-
 /// `{event} in {seconds} s`
 #[must_use]
 pub fn countdown(lang: Lang, event: &str, seconds: u64) -> String {
@@ -139,30 +133,6 @@ pub fn avoids_loss(lang: Lang, price: &str) -> String {
 #[must_use]
 pub fn shortens_outage(lang: Lang, time: &str, price: &str) -> String {
     text!(lang, PlayShortensOutage { time, price })
-}
-
-/// `{time} more without writes`
-#[must_use]
-pub fn price_time(lang: Lang, time: &str) -> String {
-    text!(lang, PlayPriceTime { time })
-}
-
-/// `rejected writes (+{count})`
-#[must_use]
-pub fn price_rejected(lang: Lang, count: u32) -> String {
-    text!(lang, PlayPriceRejected { count })
-}
-
-/// `storage for {count} replicas`
-#[must_use]
-pub fn price_replicas(lang: Lang, count: u32) -> String {
-    text!(lang, PlayPriceReplicas { count })
-}
-
-/// `Acknowledged records lost: {count}.`
-#[must_use]
-pub fn lost_so_far(lang: Lang, count: u32) -> String {
-    text!(lang, PlayLostSoFar { count })
 }
 
 messages! {

@@ -5,8 +5,6 @@ use highwater_engine::command::ProducerRefusal;
 use highwater_protocol::sender::MAX_IN_FLIGHT;
 
 use crate::Locale;
-#[expect(deprecated, reason = "released at this path")]
-pub use crate::compat::refusal::say;
 use crate::compose::text;
 
 impl Locale {

@@ -3,9 +3,6 @@
 //! The explorer names all of these by short words for machines; the words are what is turned into
 //! sentences here. A word that is not known is shown as it is, so that nothing is ever hidden.
 
-#[expect(deprecated, reason = "released at this path")]
-pub use crate::compat::{narrated::narrated, schedule::step};
-
 use crate::Locale;
 use crate::compose::{said, template, text};
 use crate::keys::Key;

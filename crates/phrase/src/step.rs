@@ -8,8 +8,6 @@ use highwater_protocol::sorting::SharedSort;
 use highwater_protocol::{BrokerId, BrokerList, ErrorCode, Offset};
 
 use crate::Locale;
-#[expect(deprecated, reason = "released at this path")]
-pub use crate::compat::step::{opening, sentence};
 use crate::compose::text;
 use crate::keys::Key;
 use crate::lang::Lang;

@@ -27,8 +27,6 @@ use highwater_protocol::ErrorCode;
 use highwater_protocol::generation::IsrChange;
 
 use crate::Locale;
-#[expect(deprecated, reason = "released at this path")]
-pub use crate::compat::tell::held;
 use crate::compose::TextValue;
 
 use crate::lang::Lang;

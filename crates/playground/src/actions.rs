@@ -21,8 +21,6 @@ use highwater_protocol::produce::Acks;
 use highwater_protocol::read::Isolation;
 use highwater_scenario::Settings;
 
-#[expect(deprecated, reason = "released at this path")]
-pub use crate::compat::available;
 #[doc(hidden)]
 pub use clients::{consumer_menu, key_partitions, producer_menu, traffic_plan};
 #[doc(hidden)]

@@ -11,8 +11,6 @@ use highwater_protocol::lag::Millis;
 use highwater_scenario::Settings;
 use highwater_scenario::model::Scenario;
 
-#[expect(deprecated, reason = "released at this path")]
-pub use crate::compat::{Advice, advise};
 use crate::grid::{settings_to_play, slider_position};
 
 /// A shorter pause of writes does not count as an outage.

@@ -13,9 +13,6 @@ use highwater_scenario::model::Scenario;
 use highwater_scenario::sweep::Position;
 use serde::{Deserialize, Serialize};
 
-#[expect(deprecated, reason = "released at this path")]
-pub use crate::compat::{Cell, candidates, position};
-
 /// The settings that the grid and its advice need, the visible ones first.
 #[must_use]
 #[doc(hidden)]

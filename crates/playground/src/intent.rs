@@ -28,11 +28,6 @@ pub enum StepMode {
     Round,
 }
 
-impl StepMode {
-    /// All, in the order of the switch.
-    pub const ALL: [StepMode; 3] = [StepMode::Event, StepMode::Meaning, StepMode::Round];
-}
-
 /// What stands beside the picture, one at a time.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Panel {

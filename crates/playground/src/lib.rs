@@ -15,7 +15,6 @@ pub mod challenge;
 pub mod charts;
 #[doc(hidden)]
 pub mod comparison;
-mod compat;
 #[doc(hidden)]
 pub mod contrast;
 #[doc(hidden)]

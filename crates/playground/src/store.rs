@@ -342,12 +342,6 @@ impl Store {
         self.clock.micros()
     }
 
-    /// How things move.
-    #[must_use]
-    pub fn motion(&self) -> Motion {
-        self.motion
-    }
-
     /// The link to what is shown.
     #[must_use]
     pub fn link(&self) -> Link {

@@ -257,7 +257,7 @@ fn playback_shows_each_hop_and_counts_long_waits_down() {
     for node in
         [Node::Broker(BrokerId(0)), Node::Broker(BrokerId(2)), Node::Consumer, Node::Producer]
     {
-        assert!(hops.iter().filter(|to| **to == node).count() >= 9, "{node}");
+        assert!(hops.iter().filter(|to| **to == node).count() >= 9, "{node:?}");
     }
 }
 

@@ -242,7 +242,3 @@ pub fn is_eligible(standing: BrokerStanding, fetched_with: Option<Option<BrokerE
 pub fn has_enough_to_join(log_end: Offset, high_watermark: Offset, epoch_start: Offset) -> bool {
     high_watermark <= log_end && epoch_start <= log_end
 }
-
-/// Former name of [`BrokerStanding`].
-#[deprecated(note = "use `BrokerStanding`")]
-pub type Standing = BrokerStanding;

@@ -51,7 +51,6 @@ pub mod client;
 #[doc(hidden)]
 pub mod client_library;
 pub mod compaction;
-mod compat;
 #[doc(hidden)]
 pub mod connection;
 pub mod control;
@@ -59,7 +58,6 @@ pub mod controller;
 pub mod epoch_cache;
 pub mod error;
 pub mod fetch;
-pub mod few;
 #[doc(hidden)]
 pub mod flush;
 pub mod follower;

@@ -78,7 +78,3 @@ impl Replica {
         }
     }
 }
-
-/// Former name of [`OffsetSpec`].
-#[deprecated(note = "use `OffsetSpec`")]
-pub type Spot = OffsetSpec;

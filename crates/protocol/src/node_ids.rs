@@ -5,7 +5,6 @@
 
 use std::rc::Rc;
 
-pub use crate::compat::Scope;
 use crate::ids::{BrokerId, BrokerSet};
 use crate::sorting::SharedSort;
 

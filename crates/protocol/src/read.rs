@@ -53,7 +53,3 @@ pub fn readable(
     }
     Ok(log.range(from, bound(log, last_stable, reader)))
 }
-
-/// Former name of [`ReaderKind`].
-#[deprecated(note = "use `ReaderKind`")]
-pub type Reader = ReaderKind;

@@ -7,11 +7,10 @@ mod fetching;
 
 use crate::control::PartitionRegistration;
 use crate::error::ErrorCode;
-pub use crate::follower::FetchOutcome;
 use crate::follower::{self, Cut, FollowPhase, Following};
 use crate::generation::Truncation;
 use crate::ids::{BrokerId, BrokerSet, LeaderEpoch, Offset, PartitionEpoch, RecordId};
-pub use crate::isr::{AlteredPartition as IsrAfterChange, IsrAnswer, IsrOutcome};
+use crate::isr::{IsrAnswer, IsrOutcome};
 use crate::leader::{HighWatermarkRule, Leadership};
 use crate::log::{Entry, ReplicaLog};
 use crate::recovery::Shutdown;

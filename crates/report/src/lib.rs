@@ -5,7 +5,6 @@
 mod check;
 #[doc(hidden)]
 pub mod comparison;
-mod compat;
 mod json;
 #[doc(hidden)]
 pub mod stress;
@@ -20,8 +19,6 @@ use highwater_scenario::model::Scenario;
 use highwater_scenario::{Fit, Timeline};
 
 pub use check::{applicable_failures, early_end, failures};
-#[expect(deprecated, reason = "released at this path")]
-pub use compat::{play, sweep};
 pub use json::pretty;
 #[doc(hidden)]
 pub use json::storyboard::compare_json;

@@ -415,7 +415,3 @@ impl Condition {
         }
     }
 }
-
-/// Former name of [`ExpectedEpoch`].
-#[deprecated(note = "use `ExpectedEpoch`")]
-pub type EpochLine = ExpectedEpoch;

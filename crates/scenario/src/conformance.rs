@@ -4,8 +4,6 @@
 //! Tests and the command line play them. The page never asks for them, so they are there only
 //! with the feature `texts`; a link to one of them would not be understood there.
 
-#[expect(deprecated, reason = "released at this path")]
-pub use crate::compat::conformance::load;
 use crate::model::Scenario;
 
 /// A file with a scenario.

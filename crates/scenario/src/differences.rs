@@ -200,11 +200,3 @@ fn replicas(
         found.extend(marks.map(|change| Difference::HighWatermark(partition, id, change)));
     }
 }
-
-/// Former name of [`ProduceAnswer`].
-#[deprecated(note = "use `ProduceAnswer`")]
-pub type Answer = ProduceAnswer;
-
-/// Former name of [`BatchFate`].
-#[deprecated(note = "use `BatchFate`")]
-pub type Fate = BatchFate;

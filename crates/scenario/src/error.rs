@@ -411,7 +411,3 @@ impl fmt::Display for Alternative {
         }
     }
 }
-
-/// Former name of [`Alternative`].
-#[deprecated(note = "use `Alternative`")]
-pub type Accepted = Alternative;

@@ -3,8 +3,6 @@
 use std::rc::Rc;
 use std::sync::OnceLock;
 
-#[expect(deprecated, reason = "released at this path")]
-pub use crate::compat::failures::{OWN_CLUSTER, healthy_with_setup, own_setup, with_setup};
 use crate::model::Scenario;
 use crate::roles::{BrokerRef, placement};
 use crate::script::Action;

@@ -14,8 +14,6 @@ use highwater_protocol::BrokerId;
 use highwater_protocol::lag::Millis;
 
 use crate::branches::{DeedAct, first_command};
-#[expect(deprecated, reason = "released at this path")]
-pub use crate::compat::history::{skipped, text};
 use crate::format::{duration, template_source};
 use crate::model::{Scenario, Statement};
 use crate::outcome::user_partitions;

@@ -12,7 +12,6 @@ pub mod block;
 pub mod branches;
 pub mod budget;
 pub mod captions;
-mod compat;
 #[doc(hidden)]
 pub mod concept;
 pub mod condition;
@@ -54,10 +53,6 @@ pub mod timeline;
 mod timings;
 
 pub use branches::{BranchId, BranchInfo, Deed, DeedAct, Origin};
-#[expect(deprecated, reason = "released at this path")]
-pub use compat::{
-    Contrast, Control, Overrides, Scenario, Statement, choices, format, overrides, parse,
-};
 pub use deviation::{Deviation, DeviationKind};
 pub use differences::{Difference, differences};
 pub use error::{Alternative, Kind, Mistake, Problem, ScenarioError};
@@ -70,11 +65,3 @@ pub use run::{Expectation, Held, ScriptEnd};
 pub use script::{Action, Text, TopicSetup};
 pub use settings::Settings;
 pub use timeline::{Direction, Timeline};
-
-/// Former name of [`crate::error::Alternative`].
-#[deprecated(note = "use `error::Alternative`")]
-pub type Accepted = crate::error::Alternative;
-
-/// Former name of [`crate::prediction::PredictedValue`].
-#[deprecated(note = "use `prediction::PredictedValue`")]
-pub type Outcome = crate::prediction::PredictedValue;

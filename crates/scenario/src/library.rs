@@ -7,9 +7,6 @@
 //!
 //! Data only; whether they do what they say is tested, not assumed.
 
-#[cfg(feature = "texts")]
-#[expect(deprecated, reason = "released at this path")]
-pub use crate::compat::library::load;
 use crate::parse::without_trailing_notes;
 #[cfg(feature = "texts")]
 use crate::{model::Scenario, notes::ScenarioNotes};
@@ -139,7 +136,3 @@ pub fn notes(slug: &str) -> Option<ScenarioNotes> {
     let index = ENTRIES.iter().position(|entry| entry.slug == slug)?;
     Scenario::parse_with_notes(TEXTS[index]).ok().map(|(_, notes)| notes)
 }
-
-/// Former name of [`LibraryEntry`].
-#[deprecated(note = "use `LibraryEntry`")]
-pub type Entry = LibraryEntry;

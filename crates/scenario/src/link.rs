@@ -35,8 +35,6 @@ use percent::{decoded, encoded};
 
 pub use deeds::{DEEDS_MAX, repeat};
 
-#[expect(deprecated, reason = "released at this path")]
-pub use crate::compat::{RunLink, read_deeds, write_deeds};
 use crate::model::Scenario;
 use crate::settings::Setting;
 use crate::settings::Settings;

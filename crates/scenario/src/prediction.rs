@@ -179,7 +179,3 @@ impl OpenQuestions {
         self.open_from = self.all.len();
     }
 }
-
-/// Former name of [`PredictedValue`].
-#[deprecated(note = "use `PredictedValue`")]
-pub type Outcome = PredictedValue;

@@ -5,8 +5,6 @@ use std::rc::Rc;
 use highwater_protocol::BrokerId;
 use highwater_protocol::node_ids::NodeIds;
 
-#[expect(deprecated, reason = "released at this path")]
-pub use crate::compat::renumber::replica_ids;
 use crate::model::Scenario;
 use crate::settings::Settings;
 

@@ -8,8 +8,6 @@
 use highwater_engine::mirror::Site;
 use std::rc::Rc;
 
-#[expect(deprecated, reason = "released at this path")]
-pub use crate::compat::retold::{retold, under};
 use crate::model::{Scenario, Statement};
 use crate::recording::FrameCause;
 use crate::script::{Action, TopicSetup};

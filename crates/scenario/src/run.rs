@@ -264,8 +264,6 @@ impl ScriptPlayer<'_> {
                 self.played.asked.ask(position, subject, head);
                 Ok(())
             }
-            #[expect(deprecated, reason = "only a released scenario has these")]
-            Action::Controls(_) | Action::Deploy(_) | Action::KeepTiming(_) => Ok(()),
             Action::Reveal => {
                 self.reveal();
                 Ok(())

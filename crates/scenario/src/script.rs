@@ -1,12 +1,10 @@
 //! The parts of a [scenario](crate::model::Scenario): texts, topics and actions.
-#![expect(deprecated, reason = "`Action::Controls` was released with its type")]
 
 use highwater_engine::mirror::Site;
 use std::rc::Rc;
 
 use highwater_engine::command::Command;
 use highwater_engine::config::PartitionId;
-use highwater_engine::deployment::Deployment;
 use highwater_protocol::compaction::CompactionLag;
 use highwater_protocol::control::UncleanElection;
 use highwater_protocol::control::configs::DEFAULT_MIN_ISR;
@@ -14,7 +12,6 @@ use highwater_protocol::lag::Millis;
 use highwater_protocol::retention::Retention;
 use highwater_protocol::{BrokerId, BrokerList};
 
-pub use crate::compat::{Contrast, Scenario, Statement};
 use crate::condition::Condition;
 use crate::prediction::Subject;
 use crate::roles::{Template, TemplateKind};
@@ -126,15 +123,6 @@ pub enum Action {
     End,
     /// Changes a topic's setting, even where the reader has chosen its initial value.
     Reconfigure(Command),
-    /// Shows sliders in a figure. It comes first in the script.
-    #[deprecated(note = "only the released `Scenario` keeps its setup in its script")]
-    Controls(Vec<crate::compat::Control>),
-    /// The machine settings of the `cluster` line, and which topics inherit its minimum. It precedes all actions.
-    #[deprecated(note = "only the released `Scenario` keeps its setup in its script")]
-    Deploy(Rc<Deployment>),
-    /// The setup sets this timing to an old release's default, so it keeps that value under newer releases.
-    #[deprecated(note = "only the released `Scenario` keeps its setup in its script")]
-    KeepTiming(&'static str),
     /// A statement with roles for the target of a pair.
     #[doc(hidden)]
     OnTarget(Box<Template>),

@@ -16,7 +16,6 @@ mod unclean;
 pub use faults::Faults;
 
 use highwater_engine::mirror::Site;
-use std::cell::OnceCell;
 use std::rc::Rc;
 
 use highwater_engine::command::Command;
@@ -49,8 +48,6 @@ pub enum Direction {
 pub struct Timeline {
     scenario: Rc<Scenario>,
     settings: Settings,
-    /// The same as the released types, once a caller has asked for them.
-    pub(crate) released: OnceCell<crate::compat::Inputs>,
     pub(crate) played: Played,
     /// When the script ended.
     script_duration: Millis,

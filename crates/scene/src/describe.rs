@@ -6,12 +6,10 @@ use highwater_phrase::hosts::HostState;
 use highwater_phrase::{Label, Lang, caption};
 use highwater_protocol::BrokerId;
 
-#[expect(deprecated, reason = "released at this path")]
-pub use crate::compat::{broker, cut_notes, table};
 use crate::diagram::Omitted;
 use crate::model::{
     BrokerView, CellRun, Fate, GroupLane, LaneView, MembershipView, ProcessView, RoleView, Scene,
-    Span, WorkView,
+    Span,
 };
 
 /// The scene as a table, with the messages under way below it.
@@ -117,15 +115,8 @@ fn span_text(span: Span, lane: &LaneView) -> String {
     text
 }
 
-/// A broker in one line, as assistive technology reads it.
-#[must_use]
-#[doc(hidden)]
-pub fn broker_line(scene: &Scene, broker: &BrokerView, locale: &Locale) -> String {
-    shown_broker_line(scene, broker, locale, Omitted::default())
-}
-
 /// The same without what the picture leaves out. Such a picture is for beginners, so its records are named instead of its log end offset.
-pub(crate) fn shown_broker_line(
+pub fn broker_line(
     scene: &Scene,
     broker: &BrokerView,
     locale: &Locale,
@@ -163,39 +154,6 @@ pub(crate) fn shown_broker_line(
         parts.push(Label::NoCopy.text(locale.lang).to_owned());
     }
     parts.join(", ")
-}
-
-/// How far the consumer group is, a line for each partition.
-#[must_use]
-pub fn group(scene: &Scene, lang: Lang) -> Vec<String> {
-    scene.group.iter().flat_map(|group| group_lanes(scene, &group.lanes, lang)).collect()
-}
-
-pub(crate) fn group_lanes(scene: &Scene, lanes: &[GroupLane], lang: Lang) -> Vec<String> {
-    let line = |lane: &GroupLane| {
-        let name = scene.partitions.iter().find(|known| known.id == lane.partition);
-        let name = name.filter(|_| 1 < scene.partitions.len());
-        let reader = lane.reader.map_or("–".to_owned(), |id| id.to_string());
-        let mut parts =
-            vec![name.map_or(reader.clone(), |known| format!("{}: {reader}", known.name))];
-        parts.push(format!("{} {}", Label::ReadingAt.text(lang), lane.position));
-        let committed = lane.committed.map_or("–".to_owned(), |at| at.to_string());
-        parts.push(format!("{} {committed}", Label::CommittedAt.text(lang)));
-        parts.push(format!("{} {}", Label::DoneUpTo.text(lang), lane.effect));
-        parts.join(" · ")
-    };
-    lanes.iter().map(line).collect()
-}
-
-/// What was done outside with a record that the group has read.
-#[must_use]
-pub fn work(state: WorkView) -> String {
-    match state {
-        WorkView::InHand => "…".to_owned(),
-        WorkView::Done(1) => "✓".to_owned(),
-        WorkView::Done(times) => format!("✓ ×{times}"),
-        WorkView::Never => "✗".to_owned(),
-    }
 }
 
 /// Where a copy stands in the controller's sets.

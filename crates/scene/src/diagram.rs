@@ -232,9 +232,12 @@ impl<'a> Diagram<'a> {
     pub fn describe(&self) -> String {
         let (scene, locale) = (self.scene, &self.locale);
         let mut parts = Vec::new();
-        parts.extend(scene.brokers.iter().map(|broker| {
-            describe::shown_broker_line(scene, broker, locale, self.subject.omitted)
-        }));
+        parts.extend(
+            scene
+                .brokers
+                .iter()
+                .map(|broker| describe::broker_line(scene, broker, locale, self.subject.omitted)),
+        );
         parts.extend(offsets::describe(self));
         parts.extend(checkpoints::describe(self));
         parts.extend(hosts::describe(self));

@@ -10,8 +10,6 @@ pub(crate) mod trace;
 
 use std::rc::Rc;
 
-#[expect(deprecated, reason = "released at this path")]
-pub use crate::compat::{Clock, messages, picture, signs};
 use crate::draw::trace::trace;
 use crate::mark::Mark;
 

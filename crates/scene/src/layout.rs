@@ -1,10 +1,5 @@
 //! Geometry, in whole pixels.
 
-#[expect(deprecated, reason = "released at this path")]
-pub use crate::compat::layout::{
-    AxisPart, BrokerBox, LaneBox, Layout, Size, Tier, WIDTH_MAX, WIDTH_MIN, Window,
-};
-
 /// A rectangle.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
 pub struct Box4 {

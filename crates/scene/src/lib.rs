@@ -11,7 +11,6 @@
 
 mod application;
 mod build;
-mod compat;
 #[doc(hidden)]
 pub mod consumers;
 mod copies;

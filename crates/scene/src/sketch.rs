@@ -2,8 +2,6 @@
 
 pub mod travel;
 
-#[expect(deprecated, reason = "released at this path")]
-pub use crate::compat::Sketch;
 use crate::draw::measure::{break_long_words, wrapped};
 
 /// A text in lines that fit into so many pixels, at a font size.

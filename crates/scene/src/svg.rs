@@ -7,8 +7,6 @@ use std::fmt::Write;
 
 use highwater_protocol::node_ids::NodeIds;
 
-#[expect(deprecated, reason = "released at this path")]
-pub use crate::compat::{shape, write};
 use crate::draw::{Anchor, Class, Picture, Shape, Style};
 
 /// What a picture carries besides its shapes.

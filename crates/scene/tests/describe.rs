@@ -1,9 +1,9 @@
 //! What a screen reader is told of a broker equals its rows of the table: one scene, two texts.
-#![allow(deprecated, reason = "these tests also cover the released adapters")]
 
 use std::rc::Rc;
 
-use highwater_phrase::Lang;
+use highwater_phrase::{Lang, Locale};
+use highwater_protocol::node_ids::NodeIds;
 use highwater_scenario::Settings;
 use highwater_scenario::{Timeline, library};
 use highwater_scene::{Scene, View, describe};
@@ -26,10 +26,11 @@ fn the_label_of_a_broker_says_what_its_rows_of_the_table_say() {
     let mut looked = 0;
     scenes(|scene, place| {
         for lang in Lang::ALL {
-            let table = describe::table(scene, lang);
+            let locale = Locale::new(lang, &NodeIds::default());
+            let table = describe::scene_table(scene, &locale);
             let several = 1 < scene.partitions.len();
             for broker in &scene.brokers {
-                let label = describe::broker(scene, broker, lang);
+                let label = describe::broker_line(scene, broker, &locale, Default::default());
                 let id = broker.id.to_string();
                 let rows: Vec<_> = table.rows.iter().filter(|row| row[0] == id).collect();
                 assert_eq!(rows.len(), broker.lanes.len().max(1), "{place}");
@@ -55,7 +56,7 @@ fn the_label_of_a_broker_says_what_its_rows_of_the_table_say() {
 #[test]
 fn the_table_has_every_message_that_is_under_way() {
     scenes(|scene, place| {
-        let table = describe::table(scene, Lang::En);
+        let table = describe::scene_table(scene, &Locale::new(Lang::En, &NodeIds::default()));
         assert_eq!(table.messages.len(), scene.messages.len(), "{place}");
     });
 }

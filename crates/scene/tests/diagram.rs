@@ -1,11 +1,11 @@
 //! The diagram of a running cluster, as the playground uses it.
-#![allow(deprecated, reason = "these tests also cover the released adapters")]
 
 use std::rc::Rc;
 
 use highwater_engine::Node;
 use highwater_phrase::{Lang, record_label};
 use highwater_protocol::BrokerId;
+use highwater_protocol::node_ids::NodeIds;
 use highwater_scenario::Settings;
 use highwater_scenario::Timeline;
 use highwater_scenario::model::Scenario;
@@ -42,7 +42,7 @@ fn broker(id: u8) -> Node {
 }
 
 fn target(drawing: &Drawing, key: &str) -> Box4 {
-    drawing.targets.iter().find(|target| target.key() == key).expect(key).area
+    drawing.targets.iter().find(|target| target.id(&NodeIds::default()) == key).expect(key).area
 }
 
 /// The brokers, of three, whose cards overlap one of these areas.
@@ -89,7 +89,9 @@ fn only_an_unflushed_record_has_a_folded_corner() {
     let records = shapes(&drawing).into_iter().filter(
         |(shape, _)| matches!(shape, Shape::Group(group) if group.class[0] == Style::Record),
     );
-    let folded: Vec<_> = records.map(|(shape, _)| svg::shape(shape).contains("d-corner")).collect();
+    let folded: Vec<_> = records
+        .map(|(shape, _)| svg::element(shape, &NodeIds::default()).contains("d-corner"))
+        .collect();
     assert_eq!(folded, [false, true]);
 }
 
@@ -116,7 +118,7 @@ fn dots_stand_for_the_lost_records_that_do_not_fit() {
     let run = play(1, "", "produce k\nwait 1s\nflush 0\nproduce a x9\nwait 1s\nstop 0 power-cut");
     for (width, has_dots) in [(300, true), (1300, false)] {
         let drawing = draw_at(&run, width, 340, Lang::En);
-        let is_fold = |shape: &Shape| svg::shape(shape).contains("d-fold");
+        let is_fold = |shape: &Shape| svg::element(shape, &NodeIds::default()).contains("d-fold");
         assert_eq!(shapes(&drawing).iter().any(|(shape, _)| is_fold(shape)), has_dots, "{width}");
     }
 }
@@ -233,7 +235,7 @@ fn a_client_stays_linked_to_the_broker_that_it_waits_for() {
         [("", "link-0-producer"), ("resume 0\nuntil acked m", "link-1-producer")]
     {
         let drawing = draw_after(&format!("{frozen}\n{rest}"));
-        let keys = drawing.targets.iter().map(|target| target.key());
+        let keys = drawing.targets.iter().map(|target| target.id(&NodeIds::default()));
         assert_eq!(
             keys.filter(|key| key.starts_with("link") && key.ends_with("producer"))
                 .collect::<Vec<_>>(),

@@ -2,16 +2,14 @@
 //!
 //! The page says what to search for and then has the search go on, slice by slice, until it has an end.
 
-use std::fmt::Write;
-
-use highwater_explorer::kafka::{Forbidden, Guard, Kafka, usual_budget};
+use highwater_explorer::kafka::{Forbidden, Guard, usual_budget};
 use highwater_explorer::lab::exhibit;
 use highwater_explorer::map::{MapBounds, MapPlace, Measure};
 use highwater_explorer::search::Progress;
-use highwater_explorer::session::{KafkaRequest, KafkaSearch, SearchAnswer, SearchRun, Violation};
+use highwater_explorer::session::{KafkaRequest, KafkaSearch, SearchAnswer, Violation};
 use serde::{Deserialize, Serialize};
 
-use crate::{Parts, Unreadable, by_name, cut, reason, refusal, wanted};
+use crate::by_name;
 
 /// What the page says.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize)]
@@ -115,60 +113,6 @@ pub struct FoundStep {
     pub number: Option<u8>,
 }
 
-impl ToExplorer {
-    /// The message as text.
-    #[must_use]
-    #[deprecated(note = "use the serde types")]
-    pub fn write(self) -> String {
-        match self {
-            ToExplorer::Search(Search::Question { place, question, faults }) => {
-                format!("question {} {faults} {place}", question.name())
-            }
-            ToExplorer::Search(Search::Measure { place, measure }) => {
-                format!("measure {} {place}", measure.name())
-            }
-            ToExplorer::Search(Search::Guard { guard, is_on }) => {
-                format!("guard {} {is_on}", guard.name())
-            }
-            ToExplorer::GoOn(successors) => format!("go-on {successors}"),
-            ToExplorer::Stop => String::new(),
-        }
-    }
-
-    /// Reads a message.
-    ///
-    /// # Errors
-    /// What is wanted in the place of the first word or value that is none.
-    #[deprecated(note = "use the serde types")]
-    pub fn read(text: &str) -> Result<ToExplorer, Unreadable> {
-        let (word, rest) = cut(text, b' ');
-        let (name, values) = cut(rest, b' ');
-        let place =
-            |text| wanted(MapPlace::parse(text), "a cell such as `strict false all 3 2`", text);
-        Ok(match word {
-            "question" => {
-                let (faults, settings) = cut(values, b' ');
-                ToExplorer::Search(Search::Question {
-                    place: place(settings)?,
-                    question: wanted(Forbidden::by_name(name), "a question", name)?,
-                    faults: wanted(faults.parse().ok(), "a number of faults below 256", faults)?,
-                })
-            }
-            "measure" => ToExplorer::Search(Search::Measure {
-                place: place(values)?,
-                measure: wanted(Measure::by_name(name), "a figure of the map", name)?,
-            }),
-            "guard" => ToExplorer::Search(Search::Guard {
-                guard: wanted(Guard::by_name(name), "a guard", name)?,
-                is_on: wanted(values.parse().ok(), "true or false", values)?,
-            }),
-            "go-on" => ToExplorer::GoOn(wanted(rest.parse().ok(), "a number of successors", rest)?),
-            "" => ToExplorer::Stop,
-            _ => wanted(None, "question, measure, guard or go-on", text)?,
-        })
-    }
-}
-
 impl Search {
     /// The same for the explorer's session.
     #[must_use]
@@ -188,21 +132,12 @@ impl Search {
 }
 
 impl FromExplorer {
-    /// What there is to say of a search.
-    #[must_use]
-    pub fn of(run: &SearchRun<Kafka>) -> FromExplorer {
-        FromExplorer::new(run.report().progress, run.answer())
-    }
-
     /// The response for the current state of a search.
     #[must_use]
-    pub fn of_search(search: &KafkaSearch) -> FromExplorer {
-        FromExplorer::new(search.report().progress, search.answer())
-    }
-
-    fn new(progress: Progress, answer: Option<SearchAnswer>) -> FromExplorer {
+    pub fn of(search: &KafkaSearch) -> FromExplorer {
+        let progress = search.report().progress;
         let states = progress.distinct;
-        let Some(answer) = answer else {
+        let Some(answer) = search.answer() else {
             return FromExplorer::Working(progress);
         };
         FromExplorer::Ended(match answer {
@@ -220,113 +155,12 @@ impl FromExplorer {
             }
         })
     }
-
-    /// A reply as text; an error is the reason why there is none.
-    #[must_use]
-    #[deprecated(note = "use the serde types")]
-    pub fn write(reply: &Result<FromExplorer, String>) -> String {
-        match reply {
-            Ok(FromExplorer::Working(progress)) => {
-                let Progress { generated, distinct, faults, depth, frontier, bytes } = progress;
-                format!("working {generated} {distinct} {faults} {depth} {frontier} {bytes}")
-            }
-            Ok(FromExplorer::Ended(finding)) => finding.write(),
-            Err(reason) => refusal(reason),
-        }
-    }
-
-    /// Reads a reply.
-    ///
-    /// # Errors
-    /// The reason why there is none; of a text that is no reply, the text.
-    #[deprecated(note = "use the serde types")]
-    pub fn read(text: &str) -> Result<FromExplorer, String> {
-        let (head, rest) = cut(text, b'\n');
-        let (word, values) = cut(head, b' ');
-        let reply = match word {
-            "working" => figures(values).map(FromExplorer::Working),
-            _ => Finding::read(word, values, rest).map(FromExplorer::Ended),
-        };
-        reply.ok_or_else(|| reason(text))
-    }
-}
-
-fn figures(text: &str) -> Option<Progress> {
-    let (mut texts, mut figures) = (Parts { rest: text, at: b' ' }, [0_u64; 6]);
-    for figure in &mut figures {
-        *figure = texts.next()?.parse().ok()?;
-    }
-    let [generated, distinct, faults, depth, frontier, bytes] = figures;
-    // All but the first and the last were written as numbers of this size.
-    let [distinct, faults, depth, frontier] =
-        [distinct, faults, depth, frontier].map(|figure| figure as u32);
-    Some(Progress { generated, distinct, faults, depth, frontier, bytes })
-}
-
-impl Finding {
-    fn write(&self) -> String {
-        // Writing to a string can't fail.
-        let mut text = String::new();
-        match self {
-            Finding::Violated { steps, scenario } => {
-                text.push_str("violated");
-                for FoundStep { is_fault, word, number } in steps {
-                    let kind = if *is_fault { "fault" } else { "step" };
-                    let _ = write!(text, "\n{kind} {word}");
-                    if let Some(number) = number {
-                        let _ = write!(text, " {number}");
-                    }
-                }
-                if let Some(scenario) = scenario {
-                    let _ = write!(text, "\n\n{scenario}");
-                }
-            }
-            Finding::Exhausted { states, assumptions } => {
-                let _ = write!(text, "exhausted {states}");
-                for assumption in assumptions {
-                    let _ = write!(text, "\n{assumption}");
-                }
-            }
-            Finding::LimitHit { states, limit } => {
-                let _ = write!(text, "limit-hit {states} {limit}");
-            }
-        }
-        text
-    }
-
-    /// Reads the first word of a finding, what follows on its line, and all other lines.
-    fn read(word: &str, values: &str, rest: &str) -> Option<Finding> {
-        let (states, limit) = cut(values, b' ');
-        let mut lines = Parts { rest, at: b'\n' };
-        Some(match word {
-            "violated" => {
-                let (mut steps, mut scenario) = (Vec::new(), None);
-                while let Some(line) = lines.next() {
-                    if line.is_empty() {
-                        scenario = Some(lines.rest.to_owned());
-                        break;
-                    }
-                    let (kind, step) = cut(line, b' ');
-                    steps.push(FoundStep::read(kind == "fault", step)?);
-                }
-                Finding::Violated { steps, scenario }
-            }
-            "exhausted" => Finding::Exhausted {
-                states: states.parse().ok()?,
-                assumptions: lines.map(str::to_owned).collect(),
-            },
-            "limit-hit" => {
-                Finding::LimitHit { states: states.parse().ok()?, limit: limit.to_owned() }
-            }
-            _ => return None,
-        })
-    }
 }
 
 impl FoundStep {
     /// Reads `lag 1`, as the explorer writes a step.
     fn read(is_fault: bool, step: &str) -> Option<FoundStep> {
-        let (word, number) = cut(step, b' ');
+        let (word, number) = step.split_once(' ').unwrap_or((step, ""));
         let number = if number.is_empty() { None } else { Some(number.parse().ok()?) };
         Some(FoundStep { is_fault, word: word.to_owned(), number })
     }

@@ -3,8 +3,6 @@
 use highwater_explorer::kafka::Guard;
 use highwater_explorer::map::Measure;
 
-use crate::cut;
-
 /// A button of an answer that starts a search. Its text stands in the attribute `data-search`.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum SearchButton<'a> {
@@ -41,8 +39,8 @@ impl SearchButton<'_> {
     /// Reads what a button has; `None` if it is no such text.
     #[must_use]
     pub fn read(text: &str) -> Option<SearchButton<'_>> {
-        let (kind, rest) = cut(text, b' ');
-        let (name, value) = cut(rest, b' ');
+        let (kind, rest) = text.split_once(' ')?;
+        let (name, value) = rest.split_once(' ').unwrap_or((rest, ""));
         match (kind, value) {
             ("cell", settings) => {
                 Some(SearchButton::Cell { measure: Measure::by_name(name)?, settings })

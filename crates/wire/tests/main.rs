@@ -1,5 +1,5 @@
 //! The crate's integration tests, in one binary.
 
-mod round_trip;
+mod buttons;
 mod searches;
 mod serde;

@@ -1,12 +1,13 @@
 //! Searches as the page asks for them: each can be begun, and what it finds arrives.
-#![expect(deprecated, reason = "the text format must keep working")]
 
 use highwater_explorer::kafka::{Assumption, Forbidden, Guard};
 use highwater_explorer::map::{Fewest, MapPlace, Measure, default_map};
+use highwater_explorer::session::KafkaSearch;
 use highwater_protocol::Generation;
 use highwater_protocol::control::UncleanElection;
 use highwater_protocol::produce::Acks;
-use highwater_wire::explorer::{Finding, FromExplorer, Search, ToExplorer};
+use highwater_wire::explorer::{Finding, FromExplorer, Search};
+use serde_json::{from_value, to_value};
 
 const PLACE: MapPlace = MapPlace {
     generation: Generation::Hw,
@@ -16,16 +17,13 @@ const PLACE: MapPlace = MapPlace {
     min_insync_replicas: 2,
 };
 
-/// Searches to the end in slices, with every message passed on as text.
+/// Searches to the end in slices, with every response serialized as for the page.
 fn search(search: Search) -> Finding {
-    let message = ToExplorer::read(&ToExplorer::Search(search).write());
-    let Ok(ToExplorer::Search(search)) = message else { panic!("{message:?}") };
-    let mut run = search.request().start().expect("settings that can be explored");
+    let mut run = KafkaSearch::new(&search.request()).expect("settings that can be explored");
     loop {
-        match FromExplorer::read(&FromExplorer::write(&Ok(FromExplorer::of(&run)))) {
-            Ok(FromExplorer::Working(_)) => run.run(1_000),
-            Ok(FromExplorer::Ended(finding)) => return finding,
-            Err(reason) => panic!("{reason}"),
+        match from_value(to_value(FromExplorer::of(&run)).unwrap()).unwrap() {
+            FromExplorer::Working(_) => run.run(1_000),
+            FromExplorer::Ended(finding) => return finding,
         };
     }
 }

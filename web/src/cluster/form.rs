@@ -2,8 +2,8 @@
 
 use std::rc::Rc;
 
+use highwater_before::EventKind;
 use highwater_before::files::examples;
-use highwater_before::standing::EventKind;
 use highwater_phrase::playground::Text;
 use highwater_phrase::{Lang, checks, cluster as text, copies, files, grouped};
 use web_sys::{HtmlInputElement, HtmlSelectElement, HtmlTextAreaElement};

@@ -41,16 +41,6 @@ impl<F: Fn(&Cluster) -> bool> FaultInjector<F> {
         self.settle();
     }
 
-    /// Restarts the broker or restores the link, and lets the cluster settle. Does nothing if the fault can't be undone.
-    pub fn recover(&mut self, fault: Fault) {
-        if let Some(command) = fault.remedy()
-            && self.cluster.check(&command).is_ok()
-        {
-            self.submit(&command);
-            self.settle();
-        }
-    }
-
     /// Submits a command and returns its immediate events. One that the engine refuses, such as stopping a stopped
     /// broker, has no effect.
     pub fn submit(&mut self, command: &Command) -> Vec<Event> {

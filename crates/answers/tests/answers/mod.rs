@@ -1,5 +1,4 @@
 //! Answers to every question, for every scenario that comes with the project.
-#![allow(deprecated, reason = "these tests also cover the released adapters")]
 
 mod plots;
 mod record;

@@ -6,6 +6,7 @@ use highwater_answers::{Answer, Block, Moment, Piece, Question, Row, plain, reco
 use highwater_engine::verdict::{LostBy, Verdict};
 use highwater_engine::{Cluster, PartitionId};
 use highwater_phrase::Lang;
+use highwater_protocol::node_ids::NodeIds;
 use highwater_protocol::{BrokerId, Generation, Offset, RecordId};
 use highwater_scenario::Timeline;
 
@@ -21,7 +22,7 @@ fn copies(answer: &Answer) -> &[Row] {
 fn marks(row: &Row) -> Vec<String> {
     let pieces = row.cells.iter().flat_map(|cell| &cell.0);
     let marks = pieces.filter_map(|piece| match piece {
-        Piece::Marked(_, mark) => Some(mark.text()),
+        Piece::Marked(_, mark) => Some(mark.name(&NodeIds::default())),
         _ => None,
     });
     marks.collect()
@@ -120,7 +121,8 @@ fn every_choice_and_question_in_a_ledger_has_an_answer() {
     let timeline = runs::of("unclean-election", Generation::Elr);
     let moment = Moment { timeline: &timeline, position: timeline.len(), lang: Lang::Ko };
     let asked = |text: &str| {
-        let question = Question::read(text).unwrap_or_else(|error| panic!("{error}"));
+        let question =
+            Question::parse(text, &NodeIds::default()).unwrap_or_else(|error| panic!("{error}"));
         session::answer(moment, &question).unwrap_or_else(|| panic!("{text} has no answer"))
     };
     for (words, question) in asked("record m2").blocks.iter().flat_map(|block| match block {
@@ -164,7 +166,7 @@ fn ledgers_are_as_they_were_read() {
         text.push_str(&format!("== {slug}, {generation}: {question}\n\n"));
         for lang in Lang::ALL {
             let moment = Moment { timeline: &timeline, position: timeline.len(), lang };
-            let question = Question::read(question).expect("it is one");
+            let question = Question::parse(question, &NodeIds::default()).expect("it is one");
             let answer = session::answer(moment, &question).expect("it is there");
             text.push_str(&plain::write(&answer));
             text.push('\n');

@@ -8,11 +8,12 @@ use highwater_answers::session::Session;
 use highwater_answers::{Answer, Block, Moment, Question, html, plain};
 use highwater_engine::{Command, Stop};
 use highwater_phrase::Lang;
+use highwater_protocol::node_ids::NodeIds;
 use highwater_protocol::{BrokerId, Generation};
 use highwater_scenario::Settings;
 use highwater_scenario::model::Scenario;
 use highwater_scenario::{Timeline, library};
-use highwater_wire::answers::{Answered, FromAnswers, ToAnswers};
+use highwater_wire::answers::{Answered, FromAnswers, Request};
 
 use super::support::{at, positions, run, whole};
 
@@ -202,7 +203,10 @@ fn pictures_can_stand_beside_the_stage() {
     let marked: Vec<usize> =
         found.iter().map(|(_, svg, _)| svg.matches(" differs\"").count()).collect();
     assert_eq!(marked, [0, 2]);
-    assert!(html::write(&answer).contains("<div class=\"side-by-side\"><figure class=\"column\">"));
+    assert!(
+        html::render(&answer, &NodeIds::default())
+            .contains("<div class=\"side-by-side\"><figure class=\"column\">")
+    );
 }
 
 #[test]
@@ -221,11 +225,17 @@ fn columns_of_another_run_are_not_kept() {
             Settings::default(),
         );
         let fingerprint = run.expect("it fits together").fingerprint();
-        let message =
-            ToAnswers::Run { lang: Lang::En, settings: "", deeds: "", fingerprint, scenario };
-        assert_eq!(session.handle(&message), Ok(FromAnswers::Ready));
+        let message = Request::Run {
+            lang: Lang::En,
+            settings: String::new(),
+            actions: String::new(),
+            fingerprint,
+            scenario: scenario.to_owned(),
+        };
+        assert_eq!(session.respond(&message), Ok(FromAnswers::Ready));
         for position in [0, 9_999] {
-            let reply = session.handle(&ToAnswers::Ask { position, question: "compare hw,elr" });
+            let reply =
+                session.respond(&Request::Ask { position, question: "compare hw,elr".to_owned() });
             let Ok(FromAnswers::Answered(Answered { html, .. })) = reply else {
                 panic!("{reply:?}")
             };

@@ -14,7 +14,7 @@ use highwater_protocol::{BrokerId, Generation};
 use highwater_scenario::Settings;
 use highwater_scenario::link::Link;
 use highwater_scenario::{BranchId, FrameCause, Timeline, library};
-use highwater_wire::answers::{FromAnswers, ToAnswers};
+use highwater_wire::answers::{FromAnswers, Request};
 
 use super::support::{at, everywhere, positions, run, whole, written};
 
@@ -327,12 +327,17 @@ fn windows_belong_to_a_run_and_are_the_same_wherever_it_stands() {
     for generation in [Generation::Hw, Generation::Kip101] {
         let settings = &Settings::of_generation(generation).write();
         let fingerprint = run("kip101-loss", generation).fingerprint();
-        let message =
-            ToAnswers::Run { lang: Lang::En, settings, deeds: "", fingerprint, scenario: &text };
-        assert_eq!(session.handle(&message), Ok(FromAnswers::Ready));
+        let message = Request::Run {
+            lang: Lang::En,
+            settings: settings.to_owned(),
+            actions: String::new(),
+            fingerprint,
+            scenario: text.to_owned(),
+        };
+        assert_eq!(session.respond(&message), Ok(FromAnswers::Ready));
         let expected = windows(&run("kip101-loss", generation)).ranges;
         for position in [0, 20] {
-            let reply = session.handle(&ToAnswers::Ask { position, question: "windows" });
+            let reply = session.respond(&Request::Ask { position, question: "windows".to_owned() });
             let Ok(FromAnswers::Answered(answered)) = reply else { panic!("{reply:?}") };
             assert_eq!(answered.windows, expected, "{generation} at {position}");
         }
@@ -350,16 +355,16 @@ fn what_a_reader_wrote_to_the_only_broker_is_in_danger() {
     let write = Command::Produce(Produce::new("m9", PartitionId(0)));
     timeline.act(timeline.len(), write).expect("it runs");
     let mut session = Session::new();
-    let made = session.handle(&ToAnswers::Run {
+    let made = session.respond(&Request::Run {
         lang: Lang::En,
-        settings: &timeline.settings().write(),
-        deeds: &timeline.model().format_deeds(timeline.deeds()),
+        settings: timeline.settings().write(),
+        actions: timeline.model().format_deeds(timeline.deeds()),
         fingerprint: timeline.fingerprint(),
-        scenario: &scenario,
+        scenario: scenario.to_owned(),
     });
     assert_eq!(made, Ok(FromAnswers::Ready));
-    let asked = ToAnswers::Ask { position: timeline.len(), question: "danger" };
-    let reply = session.handle(&asked);
+    let asked = Request::Ask { position: timeline.len(), question: "danger".to_owned() };
+    let reply = session.respond(&asked);
     let Ok(FromAnswers::Answered(answered)) = reply else { panic!("{reply:?}") };
     assert_eq!(answered.endangered, [1], "{}", answered.html);
     assert!(answered.html.contains("m9"), "{}", answered.html);

@@ -5,6 +5,7 @@ use std::rc::Rc;
 use highwater_answers::{Answer, Moment, html, plain};
 use highwater_phrase::Lang;
 use highwater_protocol::Generation;
+use highwater_protocol::node_ids::NodeIds;
 use highwater_scenario::Settings;
 use highwater_scenario::model::Scenario;
 use highwater_scenario::{Timeline, library};
@@ -57,7 +58,7 @@ pub(crate) fn whole(name: &str, moment: Moment<'_>, ask: impl Fn(Moment<'_>) -> 
         assert_eq!(braces, told, "{name}, {lang:?}, {}: {text}", moment.position);
         assert!(!text.contains('…'), "{name}, {lang:?}, {}: {text}", moment.position);
         assert!(!answer.title.is_empty() && !answer.blocks.is_empty(), "{name}");
-        assert!(html::write(&answer).starts_with("<h2>"), "{name}");
+        assert!(html::render(&answer, &NodeIds::default()).starts_with("<h2>"), "{name}");
     }
 }
 

@@ -1,7 +1,6 @@
 //! Why an input or an option is rejected.
 
 use highwater_kafka_text::Wanted;
-use highwater_kafka_text::paste::OtherFile;
 use highwater_phrase::{Lang, before as text, checks, copies};
 
 use crate::Objection;
@@ -12,8 +11,6 @@ use crate::Objection;
 pub enum Error {
     /// The description or the plan is invalid.
     Input(Objection),
-    /// The description is another kind of file.
-    OtherFile(OtherFile),
     /// This is not a version of Kafka.
     Version(String),
     /// The version and ELR options contradict each other or the description.
@@ -53,16 +50,6 @@ impl Error {
     pub fn say(&self, lang: Lang) -> String {
         match self {
             Error::Input(objection) => objection.say(lang),
-            Error::OtherFile(file) => text::other_file(
-                lang,
-                match file {
-                    OtherFile::Checkpoint => {
-                        "leader-epoch-checkpoint / replication-offset-checkpoint"
-                    }
-                    OtherFile::Compose => "docker-compose",
-                    OtherFile::ConsumerGroups => "kafka-consumer-groups.sh",
-                },
-            ),
             Error::Version(found) => text::invalid_version(lang, found),
             Error::Contradiction => text::contradiction(lang),
             Error::Racks(found) => text::invalid_racks(lang, found),
@@ -78,13 +65,7 @@ impl Error {
         }
     }
 
-    /// For a description that was joined from these texts with line breaks: which of them the error is in. The line
-    /// number becomes relative to that text.
-    pub fn locate(&mut self, texts: &[String]) -> Option<usize> {
-        self.locate_in(texts)
-    }
-
-    pub(crate) fn locate_in(&mut self, texts: &[impl AsRef<str>]) -> Option<usize> {
+    pub(crate) fn locate(&mut self, texts: &[impl AsRef<str>]) -> Option<usize> {
         let Error::Input(Objection::Description(cause)) = self else { return None };
         let locate = |line: &mut usize| {
             texts.iter().enumerate().find_map(|(index, text)| {
@@ -108,7 +89,7 @@ impl Error {
     pub fn field(&self) -> &'static str {
         match self {
             Error::Input(Objection::Plan(_) | Objection::NotDescribed(_)) => "plan",
-            Error::Input(_) | Error::OtherFile(_) => "description",
+            Error::Input(_) => "description",
             Error::Version(_) | Error::Contradiction => "kafka",
             Error::Racks(_) => "racks",
             Error::UnknownBroker(_) | Error::UnknownNode(_) | Error::ReplacedController(_) => {

@@ -40,7 +40,6 @@ mod wording;
 use std::collections::BTreeMap;
 
 use highwater_kafka_text::paste::{self, Paste};
-use highwater_protocol::Generation;
 use highwater_protocol::sorting::SharedSort;
 
 pub use error::Error;
@@ -96,9 +95,7 @@ pub fn analyze(
     options: &Options,
     progress: &mut dyn FnMut(Progress),
 ) -> Result<Analysis, Error> {
-    let paste = paste::read(text).map_err(|error| {
-        paste::other_file(text).map_or(Objection::Description(error).into(), Error::OtherFile)
-    })?;
+    let paste = paste::read(text).map_err(Objection::Description)?;
     Analysis::of_paste(paste, options, progress)
 }
 
@@ -169,26 +166,6 @@ impl Analysis {
     #[must_use]
     pub fn inventory(&self) -> &paste::inventory::Inventory {
         &self.model.inventory
-    }
-
-    /// An analysis with no options but these.
-    pub(crate) fn basic(
-        text: &str,
-        change: Option<&PlannedChange>,
-        faults: &[EventKind],
-        generation: Option<Generation>,
-    ) -> Result<Analysis, Objection> {
-        let paste = paste::read(text).map_err(Objection::Description)?;
-        let versions = generation
-            .map_or_else(|| versions::in_text(&paste, change.is_some()), |one| vec![one.into()]);
-        let options = Options::default();
-        Analysis::run(
-            Model::new(paste, &options, &versions)?,
-            Simulator::new(versions, faults.to_vec()),
-            change,
-            &options,
-            &mut |_| {},
-        )
     }
 
     fn run(

@@ -80,7 +80,7 @@ impl Analysis {
             .collect()
     }
 
-    pub(crate) fn until_lost(&self, case: usize) -> Option<Fewest> {
+    fn until_lost(&self, case: usize) -> Option<Fewest> {
         let shapes = self.simulator.cases.get(case)?.shapes();
         shapes.filter_map(|shape| self.tolerance(&shape)).min_by_key(|fewest| lower_bound(*fewest))
     }
@@ -123,7 +123,7 @@ impl Analysis {
 
     fn situation(&self, instance: &Instance, min_isr: u8) -> Situation {
         let name = format!("{}-{}", self.model.topics[instance.topic].name, instance.number);
-        Situation { name, ids: instance.ids.clone(), case: instance.case, min_isr }
+        Situation { name, ids: instance.ids.clone(), min_isr }
     }
 
     fn endurance(&self, shape: &Shape, state: &State) -> Endurance {

@@ -48,7 +48,7 @@ pub(super) fn allowed(
 }
 
 /// The versions that the text allows.
-pub(super) fn in_text(paste: &Paste, has_change: bool) -> Vec<KafkaVersion> {
+fn in_text(paste: &Paste, has_change: bool) -> Vec<KafkaVersion> {
     let stated = paste.inventory.release();
     let mut all =
         named(&stated).unwrap_or_else(|| releases_of(by_format(paste, &stated, has_change)));

@@ -16,9 +16,6 @@ pub struct Explanation {
     pub sections: Vec<Section>,
     /// A sentence about the lines that were not recognized.
     pub skipped: Option<String>,
-    /// If topics are described too, each input with the explained lines left empty. Only `explain` sets it.
-    #[serde(skip)]
-    pub rest: Vec<String>,
 }
 
 /// One cluster, one group, or the checkpoint files that can be compared.

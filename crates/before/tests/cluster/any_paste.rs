@@ -25,7 +25,6 @@ pub(crate) fn any(bytes: &[u8]) {
         Err(error) => {
             assert!((1..=text.split('\n').count() + 1).contains(&error.line));
             assert!(error.found.chars().count() <= 61 && !error.found.contains(char::is_control));
-            let _ = paste::other_file(&text);
         }
     }
 }

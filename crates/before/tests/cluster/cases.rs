@@ -1,7 +1,5 @@
 //! Each file in `cases` gets its right answer.
 
-use highwater_before::standing::{EventKind, diagnose};
-use highwater_before::{PlannedChange, foresee};
 use highwater_phrase::Lang;
 use serde_json::{Value, json};
 
@@ -156,23 +154,6 @@ fn other_files_are_named() {
         let message = analysis(damaged, json!({})).err().unwrap().say(Lang::En);
         assert!(message.contains(kind), "{message}");
     }
-}
-
-#[test]
-fn the_entry_points_for_partitions_agree() {
-    let is_endangered =
-        |text: &str| diagnose(text, &EventKind::FAULTS, None).unwrap().is_endangered();
-    for (name, expected) in
-        [("healthy.txt", false), ("cut-short.txt", true), ("tool-named-topic.txt", true)]
-    {
-        assert_eq!(is_endangered(&(case(name) + "\nCurrentVoters: [7,8,9]\n")), expected);
-    }
-    assert!(is_endangered(&case("healthy.txt")), "the voters are unknown");
-    assert!(
-        foresee(&case("raise-minimum.txt"), PlannedChange::MinInsyncReplicas(3), None)
-            .unwrap()
-            .adds_harm()
-    );
 }
 
 #[test]

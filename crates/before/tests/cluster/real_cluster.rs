@@ -53,12 +53,21 @@ fn exactly_the_predicted_partitions_stopped_taking_writes() {
 fn each_tool_gives_the_racks_or_the_voters() {
     let with = |name| paste::read(&output(&format!("topics {name}"))).unwrap();
     for name in ["endpoints", "api-versions", "broker-configs"] {
-        let racks: String =
-            with(name).brokers.into_values().take(4).filter_map(|one| one.rack).collect();
+        let racks: String = with(name)
+            .inventory
+            .liveness()
+            .brokers
+            .into_values()
+            .take(4)
+            .filter_map(|one| one.rack)
+            .collect();
         assert_eq!(racks, "abca", "{name}");
     }
     for name in ["status", "replication", "broker-configs"] {
-        assert_eq!(with(name).voters, [100].into(), "{name}");
+        let quorum = with(name).inventory.quorum();
+        let configured = quorum.configured_voters.into_iter().flatten();
+        let voters = BTreeSet::from_iter(quorum.voters.into_iter().chain(configured));
+        assert_eq!(voters, [100].into(), "{name}");
     }
     assert_eq!(highwater_before::read_plan(&output("generate")).unwrap().len(), 5);
     assert_eq!(

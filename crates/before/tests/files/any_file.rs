@@ -1,9 +1,21 @@
 //! What holds for any input. The fuzz target runs this too.
-#![allow(deprecated)]
 
-use highwater_before::compat::explain;
-use highwater_before::files::Input;
+use highwater_before::cluster::Options;
+use highwater_before::files::{Error, Explanation, Input};
+use highwater_before::inputs::{Checked, check};
 use highwater_phrase::Lang;
+use highwater_scenario::model::Scenario;
+
+/// The explanation of the files in the inputs, if they have any.
+pub(crate) fn explain(inputs: &[Input<'_>], lang: Lang) -> Option<Result<Explanation, Error>> {
+    let checked = check(inputs, &Options::default(), lang, &mut |_| {});
+    checked
+        .map(|checked| match checked {
+            Checked::Files(explanation) => Some(explanation),
+            Checked::Topics { explanation, .. } => explanation,
+        })
+        .transpose()
+}
 
 pub(crate) fn any(data: &[u8]) {
     let text = highwater_input::decode_lossy(data);
@@ -14,13 +26,12 @@ pub(crate) fn any(data: &[u8]) {
         Some(Ok(explanation)) => explanation,
     };
     assert!(!explanation.to_text(Lang::En, true).contains('\x1b'));
-    assert!(explanation.rest.iter().all(|rest| rest.split('\n').count() == lines));
     for section in &explanation.sections {
         assert!(!section.headline.is_empty());
         let mut segments = section.bars.iter().flat_map(|bar| &bar.segments);
         assert!(segments.all(|it| it.from <= it.to && it.to <= 100));
         if let Some(scenario) = &section.scenario {
-            assert!(highwater_scenario::parse(scenario).is_ok(), "{scenario}");
+            assert!(Scenario::parse(scenario).is_ok(), "{scenario}");
         }
     }
 }

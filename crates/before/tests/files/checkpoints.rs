@@ -1,10 +1,9 @@
-use highwater_before::compat::explain;
 use highwater_before::files::{Input, examples};
 use highwater_phrase::Lang;
 use proptest::collection::vec;
 use proptest::prelude::*;
 
-use super::{assert_fails, assert_says, sections, seeded};
+use super::{assert_fails, assert_says, explain, sections, seeded};
 
 fn files(files: &[&str]) -> String {
     let file = |entries: &&str| {

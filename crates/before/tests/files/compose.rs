@@ -1,6 +1,7 @@
 use std::rc::Rc;
 
 use highwater_before::files::examples::COMPOSE;
+use highwater_protocol::node_ids::NodeIds;
 use highwater_scenario::Settings;
 use highwater_scenario::failures::Failure;
 use highwater_scenario::model::Scenario;
@@ -153,7 +154,11 @@ fn every_slider_position_and_every_failure_plays() {
                 own.contains("broker,controller") && text.contains("replace-disk");
             match timeline.script_end() {
                 ScriptEnd::Refused { refusal, .. } if empties_controllers => {
-                    assert!(refusal.to_string().contains("could lose committed metadata"));
+                    assert!(
+                        refusal
+                            .message(&NodeIds::default())
+                            .contains("could lose committed metadata")
+                    );
                     assert_eq!(timeline.completion(), Completion::EndedEarly);
                     continue;
                 }

@@ -1,6 +1,4 @@
 //! Checkpoints, Docker Compose files and consumer groups, from their text to their explanation.
-// The released `explain` gives the product's explanation without the analysis of the topics.
-#![allow(deprecated)]
 
 mod any_file;
 mod checkpoints;
@@ -11,7 +9,7 @@ mod inputs;
 mod pastes;
 mod properties;
 
-use highwater_before::compat::explain;
+use any_file::explain;
 use highwater_before::files::{Error, Explanation, Input, Section};
 use highwater_phrase::Lang;
 use proptest::test_runner::{Config, RngSeed};

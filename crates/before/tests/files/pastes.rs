@@ -1,8 +1,7 @@
-use highwater_before::compat::explain;
 use highwater_before::files::examples::{COMPOSE, CONSUMER_GROUP, EPOCHS, HIGH_WATERMARKS};
 use highwater_before::files::{Input, MAX_BYTES};
 use highwater_input::decode_lossy;
-use highwater_phrase::Lang;
+use highwater_kafka_text::paste::blocks::{self, Block};
 use proptest::prelude::*;
 use proptest::sample::{Index, select};
 
@@ -36,11 +35,19 @@ fn a_mixed_paste_loses_no_part() {
     let mut expected = Vec::from_iter(EXAMPLES.iter().flat_map(|it| sections(it)));
     expected.sort_by_key(|section| std::cmp::Reverse(section.harm));
     assert_eq!(explanation.sections, expected);
-    for (line, rest) in text.lines().zip(explanation.rest[0].lines()) {
+    // The topics keep their line numbers.
+    let inputs = [Input::new("", &text)];
+    let Some(Block::Topics { texts, .. }) = blocks::read(&inputs).pop() else {
+        panic!("no topics")
+    };
+    for (line, rest) in text.lines().zip(texts[0].lines()) {
         assert_eq!(rest, if line.starts_with(['\t', '$', '#']) { line } else { "" });
     }
     let inputs = [Input::new("a", TOPIC), Input::new("b", "0\n1\n0 0")];
-    assert_eq!(explain(&inputs, Lang::Ko).unwrap().unwrap().rest, [TOPIC, "\n\n"]);
+    let Some(Block::Topics { texts, .. }) = blocks::read(&inputs).pop() else {
+        panic!("no topics")
+    };
+    assert_eq!(texts, [TOPIC, "\n\n"]);
     assert_says("0\n1\n0 0\nwhat now?", &["line 4"]);
 }
 

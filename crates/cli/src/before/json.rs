@@ -3,7 +3,7 @@
 use highwater_answers::danger::Fault;
 use highwater_before::cluster::{Analysis, Report};
 use highwater_before::files::Explanation;
-use highwater_before::standing::{Blow, Endurance, Remedy};
+use highwater_before::{Blow, Endurance, Remedy};
 use highwater_before::{
     Forecast, Incident, LostShare, Precaution, Prospect, Situation, Toll, words,
 };

@@ -20,11 +20,6 @@ impl Ledger {
         self.external.0.batches.contains_key(&batch)
     }
 
-    #[must_use]
-    pub fn external_batches(&self) -> u32 {
-        self.external.0.batches.len() as u32
-    }
-
     pub(crate) fn mark_external(&mut self, batch: BatchId) {
         self.external.0.batches.insert(batch, ());
     }

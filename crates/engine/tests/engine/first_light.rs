@@ -85,8 +85,8 @@ fn kip101_loses_an_acked_record_only_where_followers_cut_to_their_own_high_water
         let ends = if generation == Generation::Hw { [1, 2] } else { [2, 2] };
         for (broker, end) in [A, B].into_iter().zip(ends) {
             let replica = cluster.replica(broker, P).expect("a replica");
-            assert_eq!(replica.log.end().0, end, "{generation} {broker}");
-            assert_eq!(replica.log.high_watermark().0, end, "{generation} {broker}");
+            assert_eq!(replica.log.end().0, end, "{generation} {broker:?}");
+            assert_eq!(replica.log.high_watermark().0, end, "{generation} {broker:?}");
         }
         let old_leader = cluster.broker(B).expect("a broker").process;
         // Up to 2.0 it doesn't cut its log to that of a shorter leader.

@@ -41,12 +41,12 @@ fn moved(generation: Generation) -> Cluster {
 fn story(events: &[Event], start: u64) -> Vec<(u64, String)> {
     let told = |event: &Event| {
         Some(match &event.fact {
-            Fact::ProduceSent { to, attempt, .. } => format!("sent to {to} as {attempt}"),
+            Fact::ProduceSent { to, attempt, .. } => format!("sent to {} as {attempt}", to.0),
             Fact::WillRetry { error, .. } => format!("retry after {error}"),
             Fact::Refused { error, .. } => format!("refused {error}"),
             Fact::Unknown { error, .. } => format!("unknown {error}"),
             Fact::LeaderLearned { leader, partition: P, .. } => match leader {
-                Some(leader) => format!("leader {leader}"),
+                Some(leader) => format!("leader {}", leader.0),
                 None => "no leader".to_owned(),
             },
             Fact::Acked { .. } => "acked".to_owned(),

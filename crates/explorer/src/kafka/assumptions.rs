@@ -59,10 +59,6 @@ macro_rules! with_all_else {
 }
 
 impl Assumption {
-    /// Former name of [`Assumption::USUAL`].
-    #[deprecated(note = "use `Assumption::USUAL`")]
-    pub const ALL: [Assumption; 12] = Assumption::USUAL;
-
     /// Those of a search without an operator.
     pub const USUAL: [Assumption; 12] = with_all_else![OnePartition];
 

@@ -95,12 +95,6 @@ impl CellSearch {
         Some(MapCell { place: self.place, fewest })
     }
 
-    /// Figures of the search that was looked at last; what was generated is counted over all.
-    #[must_use]
-    pub fn progress(&self) -> Progress {
-        self.progress
-    }
-
     fn look(&mut self, measure: Measure, successors: u64, threads: NonZeroUsize) -> Option<Fewest> {
         let mut run = match self.search.take() {
             Some(run) => run,

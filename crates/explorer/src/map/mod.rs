@@ -29,18 +29,3 @@ pub use card::{CardFigure, CardQuestion, default_card, fewest_on_card};
 pub use cell::{CellSearch, Fewest, MapCell};
 pub use lines::{MapError, default_map, parse, print};
 pub use place::{MapBounds, MapPlace, Measure};
-
-/// Former name of [`MapCell`].
-#[deprecated(note = "use `MapCell`")]
-pub type Cell = MapCell;
-
-/// Former name of [`MapPlace`].
-#[deprecated(note = "use `MapPlace`")]
-pub type Place = MapPlace;
-
-/// The text of the built-in map.
-#[deprecated(note = "use `print(&default_map())`")]
-#[must_use]
-pub fn default_lines() -> &'static str {
-    lines::DEFAULT
-}

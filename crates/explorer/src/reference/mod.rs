@@ -34,23 +34,3 @@ pub use bounds::{Bounds, Variant};
 pub use claim::ReferenceInvariant;
 pub use model::Reference;
 pub use state::{Quorum, ReferenceRecord, ReferenceState, ReplicaSet, ReplicaState};
-
-/// Former name of [`ReferenceAction`].
-#[deprecated(note = "use `ReferenceAction`")]
-pub type Action = ReferenceAction;
-
-/// Former name of [`ReferenceInvariant`].
-#[deprecated(note = "use `ReferenceInvariant`")]
-pub type Claim = ReferenceInvariant;
-
-/// Former name of [`ReferenceRecord`].
-#[deprecated(note = "use `ReferenceRecord`")]
-pub type Entry = ReferenceRecord;
-
-/// Former name of [`ReplicaSet`].
-#[deprecated(note = "use `ReplicaSet`")]
-pub type Members = ReplicaSet;
-
-/// Former name of [`ReferenceState`].
-#[deprecated(note = "use `ReferenceState`")]
-pub type State = ReferenceState;

@@ -71,11 +71,3 @@ pub use hash::hash_bytes;
 pub use model::{Model, ParallelModel, Property};
 pub use outcome::{Progress, Schedule, Status};
 pub use walk::Walk;
-
-/// Former name of [`Schedule`].
-#[deprecated(note = "use `Schedule`")]
-pub type Trace<M> = Schedule<M>;
-
-/// Former name of [`Walk`].
-#[deprecated(note = "use `Walk`")]
-pub type Search<M> = Walk<M>;

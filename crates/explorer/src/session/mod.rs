@@ -87,22 +87,3 @@ impl SearchSession {
         }
     }
 }
-
-/// Former name of [`SearchAnswer`].
-#[deprecated(note = "use `SearchAnswer`")]
-pub type Answer = SearchAnswer;
-
-/// Former name of [`SearchRequest`].
-#[deprecated(note = "use `SearchRequest`")]
-pub type Request = SearchRequest;
-
-/// Former name of [`SearchRun`].
-#[deprecated(note = "use `SearchRun`")]
-pub type Run<M> = SearchRun<M>;
-
-/// Former name of [`SearchSubject`].
-pub use self::SearchSubject as Subject;
-
-/// Former name of [`SearchSession`].
-#[deprecated(note = "use `SearchSession`")]
-pub type Session = SearchSession;

@@ -34,7 +34,7 @@ pub(crate) fn compare(world: &World, cluster: &Cluster, place: PartitionId) -> R
     same("removing", &ours.removing, &theirs.removing)?;
     for broker in world.brokers() {
         compare_broker(world, cluster, place, broker)
-            .map_err(|what| format!("broker {broker}: {what}"))?;
+            .map_err(|what| format!("broker {}: {what}", broker.0))?;
     }
     Ok(())
 }

@@ -148,7 +148,7 @@ impl<'a> Replay<'a> {
 
     fn submit(&mut self, command: Command) -> Result<(), String> {
         let done = self.cluster.submit(&command, &mut self.events);
-        done.map_err(|refusal| format!("{command:?} is refused: {refusal}"))
+        done.map_err(|refusal| format!("{command:?} is refused: {refusal:?}"))
     }
 
     fn command(&self, deed: Instruction) -> Command {

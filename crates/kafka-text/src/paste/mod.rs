@@ -39,12 +39,11 @@ mod tool_messages;
 mod topic_settings;
 mod topics;
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeSet;
 
 use crate::described::{DescribedTopic, DescriptionError, Wanted};
 use crate::snapshot::Source;
-use blocks::compose::Format;
-use blocks::{Block, Input, excerpt, quote};
+use blocks::{excerpt, quote};
 #[doc(hidden)]
 pub use doubt::Doubt;
 use inventory::ClusterFact;
@@ -84,26 +83,8 @@ pub struct Paste {
     pub sources: BTreeSet<&'static str>,
     /// The topics, in order of appearance.
     pub topics: Vec<PastedTopic>,
-    /// The brokers that are described apart from partitions.
-    pub brokers: BTreeMap<u32, PastedBroker>,
-    /// Whether every running broker is listed as such.
-    pub lists_running_brokers: bool,
-    /// Settings of the whole cluster, and those from a broker's full list.
-    pub defaults: BTreeSet<(String, String)>,
-    /// Dynamic settings of single brokers, which say nothing about the others.
-    pub broker_overrides: BTreeSet<(String, String)>,
     /// What the format reveals about the tool and the cluster.
     pub hints: BTreeSet<Hint>,
-    /// The brokers' version.
-    pub version: Option<String>,
-    /// Whether ELR is enabled.
-    pub elr: Option<bool>,
-    /// The voters of the controller quorum.
-    pub voters: BTreeSet<u32>,
-    /// Voters that have stopped fetching.
-    pub stale_voters: BTreeSet<u32>,
-    /// The quorum's leader.
-    pub controller: Option<u32>,
     /// How many topics kcat announced.
     pub topic_count: usize,
     /// The lines that were not read.
@@ -111,7 +92,7 @@ pub struct Paste {
     /// The running brokers that a snapshot could not connect to.
     #[doc(hidden)]
     pub unreached: Vec<u32>,
-    /// The facts, each with its line. The fields from `brokers` to `topic_count` repeat some of them, and no check reads those fields.
+    /// The facts, each with its line.
     #[doc(hidden)]
     pub inventory: inventory::Inventory,
     /// When the snapshot was taken, if there is one.
@@ -137,24 +118,6 @@ impl Paste {
     pub fn locate(&self, line: usize) -> (&str, usize) {
         let input = self.inputs.iter().rfind(|(_, before)| *before < line);
         input.map_or(("", line), |(name, before)| (name, line - before))
-    }
-
-    /// Fills the released fields that repeat the inventory.
-    fn summarize(mut self) -> Paste {
-        let inventory = &self.inventory;
-        let (liveness, quorum, release) =
-            (inventory.liveness(), inventory.quorum(), inventory.release());
-        let settings = inventory.settings(|_, _| true);
-        (self.brokers, self.lists_running_brokers) =
-            (liveness.brokers, liveness.lists_running_brokers);
-        (self.defaults, self.broker_overrides) = (settings.defaults, settings.overrides);
-        (self.version, self.elr) = (release.version, release.elr);
-        (self.voters, self.stale_voters, self.controller) =
-            (quorum.voters, quorum.stale_voters, quorum.controller);
-        if self.voters.is_empty() {
-            self.voters.extend(quorum.configured_voters.into_iter().flatten());
-        }
-        self
     }
 }
 
@@ -242,24 +205,12 @@ pub enum SkipReason {
     Unrecognized,
 }
 
-/// A file about Kafka that describes no topics.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum OtherFile {
-    /// `leader-epoch-checkpoint` or an offset checkpoint.
-    Checkpoint,
-    /// A Docker Compose file.
-    Compose,
-    /// The output of `kafka-consumer-groups.sh --describe`.
-    ConsumerGroups,
-}
-
 /// Reads a paste.
 ///
 /// # Errors
 /// A data line is damaged, the text has no topic, or it is too large.
 pub fn read(text: &str) -> Result<Paste, DescriptionError> {
     with_topics(reader::Reader::read(&[text.into()], Default::default())?.paste)
-        .map(Paste::summarize)
 }
 
 fn with_topics(paste: Paste) -> Parsed<Paste> {
@@ -280,23 +231,6 @@ fn with_topics(paste: Paste) -> Parsed<Paste> {
     Err(match paste.skipped.iter().find(|skipped| skipped.reason != SkipReason::Noise) {
         Some(skipped) => error_about(skipped.line, &skipped.text, Wanted::DescribedLine),
         None => error(1, "", Wanted::Topics),
-    })
-}
-
-/// What a text is, if it has none of the topics that [`read`] looks for.
-#[must_use]
-pub fn other_file(text: &str) -> Option<OtherFile> {
-    if has_topic_data(&highwater_input::cleaned(text)) {
-        return None;
-    }
-    blocks::read(&[Input::new("", text)]).iter().find_map(|block| match block {
-        Block::Cluster { file, .. } => {
-            (file.format == Format::Compose).then_some(OtherFile::Compose)
-        }
-        Block::Checkpoint(_) => Some(OtherFile::Checkpoint),
-        Block::ConsumerGroup(_) => Some(OtherFile::ConsumerGroups),
-        Block::Damaged { error, .. } => error.problem.file(),
-        Block::Log(_) | Block::Offsets(_) | Block::Skipped { .. } | Block::Topics { .. } => None,
     })
 }
 

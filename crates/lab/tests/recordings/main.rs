@@ -82,7 +82,7 @@ fn a_page_shows_the_newest_recording_beside_the_engine() {
     };
     let recordings = ["4.4.0", "3.9.1"].map(recorded);
     let [(real, others)] = &page::newest(&recordings)[..] else { panic!("expected one page") };
-    let html = page::page(real, &page::replay(real).unwrap(), others);
+    let html = page::comparison(real, &page::replay(real).unwrap(), others);
     for part in [
         "<th>Apache Kafka 4.4.0",
         "the same on Apache Kafka 3.9.1",

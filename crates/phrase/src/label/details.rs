@@ -31,19 +31,8 @@ macro_rules! details_labels {
     KeyClose;
     /// Key help: goes to a broker.
     KeyBroker;
-    /// Copy a link.
-    CopyLink;
-    /// It was copied.
-    #[deprecated(note = "the page no longer shows it")]
-    LinkCopied;
-    /// Copying is blocked.
-    #[deprecated(note = "the page no longer shows it")]
-    LinkBlocked;
     /// A scenario's text did not arrive.
     NotFetched;
-    /// A link that lacks a text which is too long for it.
-    #[deprecated(note = "the page no longer shows it")]
-    TextTooLong;
     /// Of a link: it is not as it was made.
     LinkDamaged;
     /// Of a part of a link: nothing stands in its place.
@@ -145,12 +134,6 @@ macro_rules! details_labels {
     PredictWait;
 
     // Signs of the picture.
-    /// Legend: what is on disk.
-    #[deprecated(note = "the page no longer shows it")]
-    DiskLegend;
-    /// Legend: where an acknowledged record was lost before.
-    #[deprecated(note = "the page no longer shows it")]
-    ScarLegend;
     /// Legend: the row with the epoch cache.
     EpochRowLegend;
     /// Legend: records that share few pixels.

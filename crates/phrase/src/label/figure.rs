@@ -25,22 +25,6 @@ macro_rules! figure_labels {
     FigureBroken;
     /// A script that waits for what never comes.
     FigureStuck;
-    /// Heading of what can be copied.
-    CopyFor;
-    /// A fenced block.
-    CopyBlock;
-    /// A picture with a link.
-    CopyPicture;
-    /// A frame.
-    CopyFrame;
-    /// HTML with the script.
-    CopyCodePen;
-    /// A sequence diagram as text.
-    CopyMermaid;
-    /// A file of the picture.
-    SavePicture;
-    /// After copying.
-    Copied;
 
     } };
 }

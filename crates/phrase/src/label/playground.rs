@@ -20,8 +20,6 @@ macro_rules! playground_labels {
     RemarkLostCommits;
     /// A remark on it: stays offline.
     RemarkStaysOffline;
-    /// A remark on it: went offline.
-    RemarkWentOffline;
     /// Its count of acknowledged records.
     OutcomeAcknowledged;
     /// Of lost ones.
@@ -36,9 +34,6 @@ macro_rules! playground_labels {
     OutcomeWithoutWrites;
     /// Its time without a leader.
     OutcomeWithoutLeader;
-    /// Qualifies an outcome of a script that went differently.
-    #[deprecated(note = "the page no longer shows it")]
-    OutcomeDeviated;
     /// Stands for settings that are not named.
     TheseSettings;
     /// In place of an all-clear, where the script ended early.
@@ -47,8 +42,6 @@ macro_rules! playground_labels {
     NoVerdictDeviated;
     /// The same, where no leader is there to check.
     NoVerdictOffline;
-    /// The same, where records are gone before any election.
-    RecordsInNoLog;
     /// A line about a follower did nothing.
     SkippedNoFollower;
     /// A line about the leader did nothing.
@@ -60,9 +53,6 @@ macro_rules! playground_labels {
     FreePlay;
     /// The titles of the library, in its order, with ` | ` between them.
     LibraryTitles;
-    /// The reader's own text.
-    #[deprecated(note = "the page no longer shows it")]
-    OwnText;
     /// Title of a scenario without one.
     Untitled;
 
@@ -125,17 +115,12 @@ macro_rules! playground_labels {
     ReadingAt;
     /// The offset that a group has committed.
     CommittedAt;
-    /// The offset before which a group has done everything outside.
-    DoneUpTo;
     /// Nothing produced yet.
     NothingSent;
     /// The consumer isn't there.
     NotReading;
     /// Acknowledged.
     Acked;
-    /// Refused.
-    #[deprecated(note = "the page no longer shows it")]
-    Refused;
     /// Unknown outcome.
     Unknown;
     /// No answer yet.
@@ -161,9 +146,6 @@ macro_rules! playground_labels {
     LeoLegend;
     /// Legend: HW.
     HwLegend;
-    /// Legend: a long poll.
-    #[deprecated(note = "the page no longer shows it")]
-    WaitingFetch;
     /// Legend: a message from or to the controller.
     ControlMessage;
     /// Guide at lost records.
@@ -182,9 +164,6 @@ macro_rules! playground_labels {
     /// What to do first.
     PressStep;
 
-    /// Transport: to the start.
-    #[deprecated(note = "the page no longer shows it")]
-    ToStart;
     /// Transport: step back.
     StepBack;
     /// Transport: play.
@@ -193,9 +172,6 @@ macro_rules! playground_labels {
     Pause;
     /// Transport: step.
     Step;
-    /// Transport: to the end.
-    #[deprecated(note = "the page no longer shows it")]
-    ToEnd;
     /// Transport: which steps.
     StepBy;
     /// Meaningful events.
@@ -243,9 +219,6 @@ macro_rules! playground_labels {
     StartConsumer;
     /// Heading of actions.
     Act;
-    /// Hint beside it.
-    #[deprecated(note = "the page no longer shows it")]
-    ActHint;
 
     /// Menu: clean stop.
     StopClean;
@@ -296,9 +269,6 @@ macro_rules! playground_labels {
 
     /// Editor heading.
     EditorTitle;
-    /// Editor: run.
-    #[deprecated(note = "the page no longer shows it")]
-    RunText;
     /// Editor: fine.
     TextIsFine;
     /// Unmet expectations.

@@ -5,7 +5,7 @@ use highwater_phrase::caption::{self, MessageWord as M};
 use highwater_protocol::BrokerId;
 
 use super::facts::LINKS;
-use super::page::{Page, broker, number, rounds};
+use super::page::{Page, broker, locale, number, rounds};
 
 pub(crate) fn put(page: &mut Page) {
     messages(page);
@@ -18,7 +18,11 @@ fn messages(page: &mut Page) {
     let (from, to) = (Node::Broker(BrokerId(2)), Node::Controller);
     let say = |word: M| {
         page.text(&word, |lang| {
-            format!("{}\n     {}", word.short(lang), word.long(lang, from, to))
+            format!(
+                "{}\n     {}",
+                word.short_text(&locale(lang)),
+                word.long_text(&locale(lang), from, to)
+            )
         });
     };
     let two = |i: usize| (number(i), number(i + 1));
@@ -71,19 +75,19 @@ fn things(page: &mut Page) {
     }
     for i in 0..3 {
         let (first, second) = (number(i), number(i + 1));
-        page.text(("broker", broker(i)), |lang| caption::broker(lang, broker(i)));
+        page.text(("broker", broker(i)), |lang| locale(lang).broker(broker(i)));
         page.text(("epoch", first), |lang| caption::epoch(lang, first));
         page.text(("epoch_start", first, second), |lang| caption::epoch_start(lang, first, second));
         page.text(("next_offset", first), |lang| caption::next_offset(lang, first));
         page.text(("place", first, second), |lang| caption::place(lang, first, second));
         for offset in [None, Some(second)] {
             page.text(("parked", broker(i), offset), |lang| {
-                caption::parked(lang, broker(i), offset)
+                locale(lang).parked_fetch(broker(i), offset)
             });
         }
     }
     for brokers in [&[][..], &[2], &[1, 2, 3]] {
-        page.text(("set", brokers), |_| caption::set(brokers));
+        page.text(("set", brokers), |lang| locale(lang).broker_set(brokers));
     }
     page.text("not_done", |lang| caption::not_done(lang, "…"));
     page.text("broken_link", |lang| caption::broken_link(lang, "…"));
@@ -100,13 +104,13 @@ fn things(page: &mut Page) {
         P::Done("p17"),
         P::EpochEnd(1),
     ] {
-        page.text(word, |lang| word.ask(lang));
+        page.text(word, |lang| word.localize(&locale(lang)));
     }
     page.text("predicted_wrong", |lang| caption::predicted_wrong(lang, "2"));
     page.text("predict_score", |lang| caption::predict_score(lang, 2, 3));
     for (to, _) in LINKS {
         for cut in [false, true] {
-            page.text(("link", to, cut), |lang| caption::link(lang, to, cut));
+            page.text(("link", to, cut), |lang| locale(lang).link_menu_item(to, cut));
         }
     }
 }
@@ -114,8 +118,6 @@ fn things(page: &mut Page) {
 fn counts(page: &mut Page) {
     page.heading("counts");
     for count in [0, 1, 2, 1_000] {
-        page.text(("more", count), |lang| caption::more(lang, count));
-        page.text(("records", count), |lang| caption::records(lang, count));
         page.text(("mistakes", count), |lang| caption::mistakes(lang, count));
         page.text(("kept_so_far", count), |lang| caption::kept_so_far(lang, count));
     }

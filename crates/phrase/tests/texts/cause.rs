@@ -22,7 +22,7 @@ use highwater_protocol::unclean_recovery::RecoveryStrategy;
 use highwater_protocol::{BrokerId, Offset};
 
 use super::facts::P;
-use super::page::{Page, broker, number, rounds};
+use super::page::{Page, broker, locale, number, rounds};
 
 const SETS: [&[u8]; 3] = [&[0, 1], &[2], &[3]];
 const ENDS: [(u8, u32); 2] = [(1, 5), (2, 4)];
@@ -39,12 +39,12 @@ pub(crate) fn put(page: &mut Page) {
     details(page);
     page.text("not_moving", |lang| cause::not_moving(lang).to_owned());
     page.text("last_change", |lang| cause::last_change(lang).to_owned());
-    page.text("log_end_of", |lang| cause::log_end_of(lang, 1, 5));
+    page.text("log_end_of", |lang| locale(lang).log_end_of(1, 5));
     page.text("ask_record", |lang| cause::ask_record(lang, "m2"));
 }
 
 fn roots(page: &mut Page) {
-    let say = |root: R| page.text(root, |lang| cause::root(lang, root, None));
+    let say = |root: R| page.text(root, |lang| locale(lang).root_cause(root, None));
     samples! { say; R;
         R::Command(_) => [R::Command(0)],
         R::Time => [R::Time],
@@ -54,11 +54,11 @@ fn roots(page: &mut Page) {
     }
     let command = C::Consume(P, StartAt::Offset(Offset(0)), Isolation::ReadCommitted);
     page.text("by a reader", |lang| {
-        cause::root(lang, R::Command(0), Some((Actor::Reader, &command)))
+        locale(lang).root_cause(R::Command(0), Some((Actor::Reader, &command)))
     });
     let by_script = |command: C| {
         page.text(&command, |lang| {
-            cause::root(lang, R::Command(0), Some((Actor::Script, &command)))
+            locale(lang).root_cause(R::Command(0), Some((Actor::Script, &command)))
         });
     };
     let (one, two) = (BrokerId(1), BrokerId(2));
@@ -129,7 +129,7 @@ fn produce(count: u32) -> C {
 }
 
 fn titles(page: &mut Page) {
-    let say = |title: T| page.text(title, |lang| title.say(lang));
+    let say = |title: T| page.text(title, |lang| title.localize(&locale(lang)));
     samples! { say; T;
         T::Event => [T::Event],
         T::HighWatermark { .. } => rounds(|i| T::HighWatermark { broker: broker(i), at: number(i + 1) }),
@@ -144,7 +144,7 @@ fn titles(page: &mut Page) {
 }
 
 fn states(page: &mut Page) {
-    let say = |state: S<'_>| page.text(state, |lang| state.say(lang));
+    let say = |state: S<'_>| page.text(state, |lang| state.localize(&locale(lang)));
     samples! { say; S<'_>;
         S::HeldBy { .. } => SETS.map(|holders| S::HeldBy { ends: &ENDS, at: 4, log_end: 5, holders }),
         S::AllCommitted { .. } => [S::AllCommitted { ends: &ENDS, at: 4 }],
@@ -162,7 +162,7 @@ fn states(page: &mut Page) {
 }
 
 fn details(page: &mut Page) {
-    let say = |detail: D<'_>| page.text(detail, |lang| detail.say(lang));
+    let say = |detail: D<'_>| page.text(detail, |lang| detail.localize(&locale(lang)));
     let alive: &[u8] = &[2];
     samples! { say; D<'_>;
         D::Candidates { .. } => [None, Some(SETS[1])]

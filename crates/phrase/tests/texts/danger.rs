@@ -5,12 +5,12 @@ use highwater_phrase::danger::{self, FaultWord as F};
 use highwater_protocol::BrokerId;
 
 use super::facts::LINKS;
-use super::page::{Page, broker, number, rounds};
+use super::page::{Page, broker, locale, number, rounds};
 
 pub(crate) fn put(page: &mut Page) {
     page.heading("danger");
     samples! { |word: F<'_>| page.text(word, |lang| {
-            let name = word.name(lang);
+            let name = word.localize(&locale(lang));
             format!("{name}\n     {}\n     {}", danger::loses(lang, &name, "m2"), danger::breaks(lang, &name))
         }); F<'_>;
         F::Stop(..) => [Stop::Clean, Stop::Crash, Stop::PowerCut]
@@ -28,7 +28,7 @@ pub(crate) fn put(page: &mut Page) {
         page.text(("windows_how", all), |lang| danger::windows_how(lang, all));
     }
     page.text("unsettled", |lang| {
-        let name = F::Stop(BrokerId(1), Stop::Clean).name(lang);
+        let name = F::Stop(BrokerId(1), Stop::Clean).localize(&locale(lang));
         danger::unsettled(lang, &name, 5_000)
     });
     page.text("windows_limit", |lang| danger::windows_limit(lang, "40 ms", 1_000_000));
@@ -36,14 +36,14 @@ pub(crate) fn put(page: &mut Page) {
     page.text("no_more", |lang| danger::no_more(lang).to_owned());
     page.text("anyway_by_order", |lang| danger::anyway_by_order(lang, "m2"));
     page.text("by_order", |lang| {
-        danger::by_order(lang, F::Stop(BrokerId(1), Stop::Crash).name(lang))
+        danger::by_order(lang, F::Stop(BrokerId(1), Stop::Crash).localize(&locale(lang)))
     });
     page.text("undecided", danger::undecided);
     page.text("leaderless", |lang| danger::leaderless(lang, "orders-0"));
     page.text("cost_unknown", danger::cost_unknown);
     page.text("windows_undecided", danger::windows_undecided);
     page.text("window_undecided", |lang| {
-        danger::window_undecided(lang, F::Stop(BrokerId(1), Stop::Crash).name(lang))
+        danger::window_undecided(lang, F::Stop(BrokerId(1), Stop::Crash).localize(&locale(lang)))
     });
     page.text("writes", |lang| {
         let offline = danger::offline(lang, "orders-0");

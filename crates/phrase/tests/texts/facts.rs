@@ -10,7 +10,6 @@ use highwater_engine::idempotence::Idempotence;
 use highwater_engine::ledger::BatchId;
 use highwater_engine::transactions::TransactionEnd;
 use highwater_engine::{Fact as F, PartitionId};
-use highwater_phrase::caption;
 use highwater_protocol::client_library::ClientLibrary;
 use highwater_protocol::control::{LeaderRecoveryState, PreviousShutdown, UncleanElection};
 use highwater_protocol::epoch_cache::EpochEnd;
@@ -22,7 +21,7 @@ use highwater_protocol::{
     BrokerEpoch, BrokerId, BrokerList, BrokerSet, ErrorCode, LeaderEpoch, Offset,
 };
 
-use super::page::{Page, broker, number, rounds};
+use super::page::{Page, broker, locale, number, rounds};
 use super::runs::{REMOVALS, Run};
 
 /// The partition of the runs.
@@ -64,7 +63,7 @@ fn set(index: usize) -> BrokerList {
 pub(crate) fn put(page: &mut Page) {
     page.heading("nodes");
     for (node, _) in LINKS {
-        page.text(node, |lang| caption::node(lang, node));
+        page.text(node, |lang| locale(lang).node(node));
     }
     // Numbers of every size are said in the same way.
     page.text("grouped", |_| highwater_phrase::grouped(u64::from(number(6)) * 1_000));

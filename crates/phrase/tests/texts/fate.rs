@@ -7,7 +7,7 @@ use highwater_phrase::fate::{self, CopyState as C, RecordStatement as F, Term as
 use highwater_protocol::BrokerId;
 use highwater_protocol::follower::CutRule;
 
-use super::page::{Page, broker, number, rounds};
+use super::page::{Page, broker, locale, number, rounds};
 
 pub(crate) fn put(page: &mut Page) {
     page.heading("what became of a record");
@@ -43,7 +43,7 @@ fn terms(page: &mut Page) {
 }
 
 fn facts(page: &mut Page) {
-    let say = |fact: F<'_>| page.text(fact, |lang: Lang| fact.say(lang));
+    let say = |fact: F<'_>| page.text(fact, |lang: Lang| fact.localize(&locale(lang)));
     samples! { say; F<'_>;
         F::Append { .. } => [(1, 2), (100, 200)].map(|(first, end)| F::Append { broker: 1, first, end, epoch: 5 }),
         F::NeverAppended => [F::NeverAppended],

@@ -4,18 +4,18 @@ use highwater_phrase::inspect::{
     self, CopyWord as C, FetchWord as F, StandWord as S, WaitWord as W,
 };
 
-use super::page::{Page, broker, number, rounds};
+use super::page::{Page, broker, locale, number, rounds};
 
 pub(crate) fn put(page: &mut Page) {
     page.heading("inspector");
     stands(page);
-    samples! { |word: F| page.text(word, |lang| word.say(lang)); F;
+    samples! { |word: F| page.text(word, |lang| word.localize(&locale(lang))); F;
         F::Fetching { .. } => rounds(|i| F::Fetching { leader: broker(i), offset: number(i + 1) }),
         F::Asking { .. } => rounds(|i| F::Asking { leader: broker(i), epoch: number(i + 1) }),
         F::Failed => [F::Failed],
         F::NoLeader => [F::NoLeader],
     }
-    samples! { |word: W<'_>| page.text(word, |lang| word.say(lang)); W<'_>;
+    samples! { |word: W<'_>| page.text(word, |lang| word.localize(&locale(lang))); W<'_>;
         W::Write { .. } => rounds(|i| W::Write { name: ["m2", "글", "orders"][i], count: number(i), hw: number(i + 1) }),
         W::Reader { .. } => rounds(|i| W::Reader { offset: number(i) }),
         W::Isr { .. } => [&[1][..], &[1, 2], &[1, 2, 3]].map(|isr| W::Isr { isr }),
@@ -23,9 +23,9 @@ pub(crate) fn put(page: &mut Page) {
     for i in 0..3 {
         let (some, all) = (number(i), number(i + 1));
         page.text(("copies", broker(i), all, some), |lang| {
-            inspect::copies(lang, broker(i), all, some)
+            locale(lang).replica_summary(broker(i), all, some)
         });
-        page.text(("no_copy", broker(i)), |lang| inspect::no_copy(lang, broker(i)));
+        page.text(("no_copy", broker(i)), |lang| locale(lang).no_replicas(broker(i)));
         page.text(("cluster", some, all), |lang| inspect::cluster(lang, (some, all), (some, all)));
     }
     page.text("ago", |lang| inspect::ago(lang, "80 ms"));
@@ -37,7 +37,9 @@ pub(crate) fn put(page: &mut Page) {
 fn stands(page: &mut Page) {
     let say = |i: usize, word: S| {
         let (leo, hw) = (number(i + 1), number(i + 2));
-        move |lang| word.say(lang, C { broker: broker(i), partition: "orders-0", leo, hw })
+        move |lang| {
+            word.localize(&locale(lang), C { broker: broker(i), partition: "orders-0", leo, hw })
+        }
     };
     let mut i = 0;
     let said = |word: S| {

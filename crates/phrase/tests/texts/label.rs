@@ -15,6 +15,5 @@ pub(crate) fn put(page: &mut Page) {
     page.heading("generations");
     for known in Generation::ALL {
         page.text(("short", known), |lang| generation::short(lang, known).to_owned());
-        page.text(("rule", known), |lang| generation::rule(lang, known).to_owned());
     }
 }

@@ -2,7 +2,6 @@
 //!
 //! `UPDATE_EXPECT=1 cargo test --test phrase texts::` writes `texts.txt` anew; a change
 //! of a sentence then shows as a difference of that file.
-#![allow(deprecated, reason = "these tests also cover the released adapters")]
 
 #[macro_use]
 mod page;

@@ -7,14 +7,13 @@ use highwater_engine::metadata_loss::{ForgottenTopic, MetadataLoss};
 use highwater_engine::verdict::{Loss, LostBy, Verdict as V};
 use highwater_engine::{EventId, Fact, Refusal as R};
 use highwater_phrase::difference::{AnswerWord as A, DifferenceWord as D, EndWord, FateWord};
-use highwater_phrase::refusal;
 use highwater_phrase::tell::Card;
 use highwater_protocol::produce::Acks;
 use highwater_protocol::version::{LevelError, Release};
 use highwater_protocol::{BrokerId, RecordId};
 
 use super::facts::{LINKS, P, b, o};
-use super::page::{Page, broker, number, rounds};
+use super::page::{Page, broker, locale, number, rounds};
 use super::runs::{LOSSES, REMOVALS, Run};
 
 pub(crate) fn put(page: &mut Page) {
@@ -84,7 +83,7 @@ fn lost() -> Vec<V> {
 
 fn differences(page: &mut Page) {
     page.heading("differences");
-    let say = |word: D<'_>| page.text(&word, |lang| word.say(lang));
+    let say = |word: D<'_>| page.text(&word, |lang| word.localize(&locale(lang)));
     let partition = "orders-0";
     samples! { say; D<'_>;
         D::End(_) => ends(),
@@ -139,7 +138,7 @@ fn answers() -> Vec<D<'static>> {
 
 fn refusals(page: &mut Page) {
     page.heading("refusals");
-    samples! { |refusal: R| page.text(&refusal, |lang| refusal::say(lang, &refusal)); R;
+    samples! { |refusal: R| page.text(&refusal, |lang| locale(lang).refusal(&refusal)); R;
         R::NoSuchBroker(_) => rounds(|i| R::NoSuchBroker(b(i))),
         R::NoSuchPartition(_) => [R::NoSuchPartition(P)],
         R::NotRunning(_) => rounds(|i| R::NotRunning(b(i))),

@@ -1,6 +1,7 @@
 //! The page that texts are written on, and sample numbers for them.
 
-use highwater_phrase::{Lang, Sentence};
+use highwater_phrase::{Lang, Locale, Sentence};
+use highwater_protocol::node_ids::NodeIds;
 
 /// What has been written.
 #[derive(Default)]
@@ -69,4 +70,9 @@ macro_rules! samples {
 /// Samples that differ in their numbers.
 pub(crate) fn rounds<T>(sample: impl Fn(usize) -> T) -> Vec<T> {
     (0..ROUNDS).map(sample).collect()
+}
+
+/// A language with the brokers' default ids.
+pub(crate) fn locale(lang: Lang) -> Locale {
+    Locale::new(lang, &NodeIds::default())
 }

@@ -2,7 +2,7 @@
 
 use highwater_phrase::{operator, schedule};
 
-use super::page::{Page, broker};
+use super::page::{Page, broker, locale};
 
 const STEPS: [&str; 15] = [
     "write",
@@ -62,12 +62,12 @@ pub(crate) fn put(page: &mut Page) {
     page.heading("steps of a schedule");
     for word in STEPS {
         for number in [None, Some(broker(0)), Some(broker(1)), Some(broker(2))] {
-            page.text((word, number), |lang| schedule::step(lang, word, number));
+            page.text((word, number), |lang| locale(lang).search_step(word, number));
         }
     }
     page.heading("questions, assumptions, guards, measures");
     for step in ["reassign 0", "reassign 1,2", "cancel-reassignment", "crash 1"] {
-        page.text(step, |lang| operator::step(lang, step));
+        page.text(step, |lang| locale(lang).operator_step(step));
     }
     for word in QUESTIONS {
         page.text(word, |lang| schedule::question(lang, word).to_owned());

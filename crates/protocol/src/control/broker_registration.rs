@@ -118,7 +118,3 @@ fn check_directories(brokers: &Brokers, request: &RegisterBroker) -> Result<(), 
         && !own().any(|id| id.is_reserved() || is_repeated(id) || is_taken(id));
     if valid { Ok(()) } else { Err(ErrorCode::InvalidRegistration) }
 }
-
-/// Former name of [`RegisterBroker`].
-#[deprecated(note = "use `RegisterBroker`")]
-pub type RegisterBrokerRequest = RegisterBroker;

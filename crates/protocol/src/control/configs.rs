@@ -5,8 +5,6 @@
 //! file: the layers are arguments. Source: `ConfigurationControlManager`, `KafkaConfigSchema`,
 //! `ReplicationControlManager.replay(ClearElrRecord)`, KIP-966.
 
-#[expect(deprecated, reason = "released at this path")]
-pub use crate::compat::check_enable_elr;
 use crate::control::api_error::ApiError;
 use crate::control::registration::{LastKnownElr, PartitionRegistration};
 use crate::control::rules::ElrFeature;
@@ -127,10 +125,6 @@ pub fn clear_elr(partition: &PartitionRegistration) -> Option<PartitionRegistrat
         ..partition.clone()
     })
 }
-
-/// A `metadata.version`, as its level.
-#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
-pub struct MetadataVersion(pub u16);
 
 /// The config records that go with turning ELR on, so that the minimum is one for the cluster.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]

@@ -241,7 +241,3 @@ pub fn no_such_partition(topic: &str, index: u32) -> ApiError {
 pub(crate) fn without(list: &[BrokerId], gone: &[BrokerId]) -> BrokerList {
     list.iter().copied().filter(|broker| !gone.contains(broker)).collect()
 }
-
-/// Former name of [`MovingReplicas`].
-#[deprecated(note = "use `MovingReplicas`")]
-pub type Moving<'a> = MovingReplicas<'a>;

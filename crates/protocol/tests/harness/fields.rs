@@ -123,7 +123,7 @@ pub(crate) fn broker(what: &str, text: &str) -> Result<BrokerId, String> {
     if id <= BrokerId::MAX.0 {
         Ok(BrokerId(id))
     } else {
-        Err(format!("{what}: broker ids go up to {}, this is {id}", BrokerId::MAX))
+        Err(format!("{what}: broker ids go up to {}, this is {id}", BrokerId::MAX.0))
     }
 }
 
@@ -151,6 +151,6 @@ pub(crate) fn choice<T: Copy>(what: &str, text: &str, choices: &[(&str, T)]) -> 
 
 /// Writes a list of brokers as it is read.
 pub(crate) fn show(list: &[BrokerId]) -> String {
-    let ids: Vec<String> = list.iter().map(BrokerId::to_string).collect();
+    let ids: Vec<String> = list.iter().map(|id| id.0.to_string()).collect();
     format!("[{}]", ids.join(","))
 }

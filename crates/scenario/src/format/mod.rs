@@ -20,10 +20,6 @@ use std::fmt::{self, Write};
 use highwater_engine::Command;
 use highwater_protocol::produce::Acks;
 
-#[expect(deprecated, reason = "released at this path")]
-pub use crate::compat::{
-    format, format_claim, format_command, format_condition, format_expectation,
-};
 use crate::concept::{Concept, Detail};
 use crate::condition::{Claim, Condition, Polarity};
 use crate::generations::Generations;
@@ -242,8 +238,6 @@ fn write_statement(
             write_condition(out, scenario, condition)?;
         }
         Action::Predict(subject) => write_subject(out, scenario, subject)?,
-        #[expect(deprecated, reason = "only a released scenario has these")]
-        Action::Controls(_) | Action::Deploy(_) | Action::KeepTiming(_) => return Ok(()),
         Action::Reveal => out.push_str("reveal"),
         Action::Template(template) if let Some(text) = statement.action.caption() => {
             let rest = format!(" {}{}", template.source, restriction(statement));

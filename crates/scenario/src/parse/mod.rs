@@ -44,8 +44,6 @@ use highwater_engine::command::{Command, ProducerCommand};
 use highwater_engine::config::{Controllers, Preload};
 use highwater_engine::group::GroupConfig;
 
-#[expect(deprecated, reason = "released at this path")]
-pub use crate::compat::{parse, parse_with_notes};
 use crate::error::{Alternative, Problem, ScenarioError};
 use crate::model::{Scenario, Statement};
 use crate::moment_edit::MomentEdit;

@@ -126,7 +126,6 @@ impl Timeline {
         Ok(Timeline {
             scenario,
             settings,
-            released: Default::default(),
             played,
             script_duration,
             original: recording,

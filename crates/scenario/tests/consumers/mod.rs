@@ -5,6 +5,7 @@ use std::fmt::Write;
 use std::fs;
 use std::rc::Rc;
 
+use highwater_protocol::node_ids::NodeIds;
 use highwater_scenario::Settings;
 use highwater_scenario::model::Scenario;
 use highwater_scenario::{Held, ScriptEnd, Timeline};
@@ -84,7 +85,7 @@ fn impossible_commands_are_refused_with_their_cause() {
     ] {
         let run = play(&format!("{SETUP}{lines}"));
         let ScriptEnd::Refused { refusal, .. } = run.script_end() else { panic!("{lines}") };
-        assert_eq!(refusal.to_string(), cause);
+        assert_eq!(refusal.message(&NodeIds::default()), cause);
     }
 }
 

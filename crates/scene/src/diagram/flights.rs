@@ -137,16 +137,6 @@ impl Drawing {
         let route = Route { from: inside(route.from), to: inside(route.to) };
         Some((vec![outline, line.tone(tone).centred((0, 0))], route))
     }
-
-    /// A dot for records of a leader epoch, or a ring for an acknowledgement.
-    #[deprecated(note = "`Diagram::flights` draws messages with their names")]
-    #[must_use]
-    pub fn packet(&self, key: u32, at: (i32, i32), epoch: Option<u32>) -> Shape {
-        let first = self.columns.partitions.first().map_or(0, |column| column.first_epoch);
-        let tone = epoch.map_or(Style::Healthy, |epoch| hue(epoch, first));
-        let dot = Shape::Circle { class: class([Style::Packet, tone]), cx: 0, cy: 0, r: 7 };
-        Shape::group(key, class([Style::Diagram]), at, vec![dot])
-    }
 }
 
 impl Diagram<'_> {

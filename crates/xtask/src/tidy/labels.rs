@@ -5,6 +5,9 @@ use super::TidyFinding;
 /// Where labels are listed.
 const LISTS: &str = "crates/phrase/src/label/";
 
+/// The labels that the figure element takes from the catalog by name.
+const FIGURE_LABELS: &str = "web/figure/labels.ts";
+
 /// Every label of the list that no other file names, given all files with their texts.
 pub(super) fn check<'f>(
     files: impl Iterator<Item = (&'f str, &'f str)> + Clone,
@@ -17,22 +20,19 @@ pub(super) fn check<'f>(
                 && !path.starts_with(LISTS)
                 && !path.starts_with("crates/phrase/tests/")
         });
-        others.any(|(_, text)| {
-            text.match_indices(&name).any(|(at, _)| {
-                let after = text[at + name.len()..].chars().next();
-                !after.is_some_and(|c| c.is_ascii_alphanumeric())
+        let quoted = format!("\"{label}\"");
+        files.clone().any(|(path, text)| path == FIGURE_LABELS && text.contains(&quoted))
+            || others.any(|(_, text)| {
+                text.match_indices(&name).any(|(at, _)| {
+                    let after = text[at + name.len()..].chars().next();
+                    !after.is_some_and(|c| c.is_ascii_alphanumeric())
+                })
             })
-        })
     };
     let mut findings = Vec::new();
-    let mut is_deprecated = false;
     for (path, (line, number)) in
         lists.flat_map(|(path, text)| std::iter::repeat(path).zip(text.lines().zip(1..)))
     {
-        // A released label stays after its last use.
-        if std::mem::replace(&mut is_deprecated, line.trim_start().starts_with("#[deprecated")) {
-            continue;
-        }
         let label = line.strip_prefix("    ").and_then(|line| line.strip_suffix(';'));
         let label = label.filter(|label| label.chars().all(|c| c.is_ascii_alphanumeric()));
         if let Some(label) = label.filter(|label| !is_said(label)) {

@@ -16,11 +16,8 @@ pub(super) fn check<'f>(files: impl Iterator<Item = (&'f str, &'f str)>) -> Vec<
     let mut named: BTreeMap<String, usize> = BTreeMap::new();
     for (path, text) in files.filter(|(path, _)| is_program(path)) {
         let code = code_only(text);
-        let mut is_deprecated = false;
         for (line, number) in program_lines(&code).zip(1..) {
-            // A deprecated item exists for callers outside the workspace.
-            let rule = rule_of(line).filter(|_| path.starts_with(RULES) && !is_deprecated);
-            is_deprecated = line.trim_start().starts_with("#[deprecated");
+            let rule = rule_of(line).filter(|_| path.starts_with(RULES));
             defined.extend(rule.map(|rule| (path.to_owned(), number, rule.to_owned())));
             let is_import = line.starts_with("use ") || line.starts_with("pub use ");
             let defines = line.trim_start().trim_start_matches("pub ").trim_start_matches("const ");

@@ -66,6 +66,6 @@ impl SearchService {
             }
             ToExplorer::Stop => self.0 = None,
         }
-        Ok(to_value(&self.0.as_ref().map(FromExplorer::of_search).ok_or("no search is running")?)?)
+        Ok(to_value(&self.0.as_ref().map(FromExplorer::of).ok_or("no search is running")?)?)
     }
 }

@@ -1,7 +1,5 @@
 //! Why a checkpoint, a Docker Compose file or a consumer group's table can't be read.
 
-use crate::paste::OtherFile;
-
 /// A file is damaged or too large.
 #[derive(Debug)]
 pub struct FileError {
@@ -66,30 +64,5 @@ pub(crate) type Parsed<T> = Result<T, FileError>;
 impl Problem {
     pub(crate) fn at(self, line: usize) -> FileError {
         FileError { line, problem: self }
-    }
-
-    /// The kind of file that has this problem.
-    pub(crate) fn file(&self) -> Option<OtherFile> {
-        use Expected::{Columns, Entry, Header, IncreasingEpoch, PartitionOnce, Row};
-        match self {
-            Problem::Expected(Header | Entry | IncreasingEpoch | PartitionOnce, _)
-            | Problem::WrongCount { .. }
-            | Problem::TooManyCheckpoints => Some(OtherFile::Checkpoint),
-            Problem::Expected(Row | Columns, _) | Problem::NoRows => {
-                Some(OtherFile::ConsumerGroups)
-            }
-            Problem::InvalidYaml(_)
-            | Problem::StrayService
-            | Problem::TooManyServices
-            | Problem::InvalidVariable => Some(OtherFile::Compose),
-            Problem::TooLarge
-            | Problem::TooManySkipped
-            | Problem::Compressed
-            | Problem::Empty
-            | Problem::NoByteOrderMark
-            | Problem::RackNotUtf8
-            | Problem::Truncated
-            | Problem::Unreadable(_) => None,
-        }
     }
 }

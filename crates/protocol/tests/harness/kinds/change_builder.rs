@@ -3,6 +3,7 @@
 use highwater_protocol::control::{
     ChangeBuilder, Cleanness, ElectionType, LeaderField, PartitionChange,
 };
+use highwater_protocol::node_ids::NodeIds;
 
 use super::partition;
 use crate::harness::compare::{Answer, one_line};
@@ -84,7 +85,10 @@ fn record(change: &PartitionChange) -> Answer {
         .with_some("leader", leader)
         .with_some("isr", change.isr.as_deref().map(show))
         .with_some("elr", change.elr.as_deref().map(show))
-        .with_some("lke", change.last_known_elr.map(|lke| format!("[{lke}]")))
+        .with_some(
+            "lke",
+            change.last_known_elr.map(|lke| format!("[{}]", lke.text(&NodeIds::default()))),
+        )
         .with_some("replicas", change.replicas.as_deref().map(show))
         .with_some("removing", change.removing.as_deref().map(show))
         .with_some("adding", change.adding.as_deref().map(show))

@@ -1,11 +1,7 @@
-//! The kinds about configuration: `effective-min-isr`, `min-isr-change`, `elr-feature`,
-//! `config-layers`.
-
-#![expect(deprecated, reason = "the vectors also cover released rules")]
+//! The kinds about configuration: `effective-min-isr`, `min-isr-change`, `config-layers`.
 
 use highwater_protocol::control::configs::{
-    ConfigLayers, ElrClearing, MetadataVersion, MinIsrChange, MinIsrScope, change_min_isr,
-    check_enable_elr,
+    ConfigLayers, ElrClearing, MinIsrChange, MinIsrScope, change_min_isr,
 };
 use highwater_protocol::control::{ElrFeature, effective_min_isr};
 
@@ -47,21 +43,6 @@ pub(crate) fn run_min_isr_change(row: &Row) -> Result<(), Failure> {
             Ok(ElrClearing::Topic) => Answer::default().with("clears", "topic"),
             Ok(ElrClearing::AllTopics) => Answer::default().with("clears", "all-topics"),
         })
-    })
-}
-
-pub(crate) fn run_elr_feature(row: &Row) -> Result<(), Failure> {
-    one_line(row, |given| {
-        let version = MetadataVersion(given.need_number("metadata-version")?);
-        let new_cluster = match version.elr_of_new_cluster() {
-            ElrFeature::Off => "off",
-            ElrFeature::On => "on",
-        };
-        let answer = match check_enable_elr(version) {
-            Ok(()) => Answer::default().with("enable", "accepted"),
-            Err(error) => Answer::default().with("error", error.name()),
-        };
-        Ok(answer.with_optional("new-cluster", new_cluster))
     })
 }
 

@@ -82,7 +82,7 @@ fn apply(brokers: &mut [BrokerHeartbeatState], step: &Step) -> Result<Answer, St
     let index = brokers
         .iter()
         .position(|broker| broker.id == id)
-        .ok_or_else(|| format!("broker {id} is none of the row's brokers"))?;
+        .ok_or_else(|| format!("broker {} is none of the row's brokers", id.0))?;
     let answer = match action.as_str() {
         "heartbeat" => heartbeat(brokers, index, &mut given)?,
         "late-heartbeat" => {

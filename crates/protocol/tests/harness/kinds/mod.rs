@@ -44,7 +44,6 @@ pub(crate) const KINDS: &[Kind] = &[
     Kind { name: "topics", run: topics::run },
     Kind { name: "effective-min-isr", run: configs::run_effective_min_isr },
     Kind { name: "min-isr-change", run: configs::run_min_isr_change },
-    Kind { name: "elr-feature", run: configs::run_elr_feature },
     Kind { name: "config-layers", run: configs::run_layers },
     Kind { name: "default", run: defaults::run },
     Kind { name: "epoch-cache", run: data::epoch_cache::run },

@@ -83,7 +83,7 @@ pub(crate) fn leader(text: &str) -> Result<Option<BrokerId>, String> {
 
 /// Writes a leader as it is read.
 pub(crate) fn show_leader(leader: Option<BrokerId>) -> String {
-    leader.map_or_else(|| "none".to_owned(), |leader| leader.to_string())
+    leader.map_or_else(|| "none".to_owned(), |leader| leader.0.to_string())
 }
 
 /// Reads the last known leader: `[]`, `[2]` or `[-1]`.

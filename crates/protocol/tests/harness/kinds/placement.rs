@@ -72,7 +72,7 @@ fn pairs(lists: &[BrokerList]) -> String {
         }
     }
     let shown: Vec<String> =
-        counts.iter().map(|((a, b), count)| format!("{a}-{b}:{count}")).collect();
+        counts.iter().map(|((a, b), count)| format!("{}-{}:{count}", a.0, b.0)).collect();
     format!("[{}]", shown.join(","))
 }
 

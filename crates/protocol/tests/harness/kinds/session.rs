@@ -52,7 +52,7 @@ fn apply(sessions: &mut Sessions, timeout: u64, step: &Step) -> Result<Option<An
         "scan" => {
             let order = given.choice("order", ORDER)?.unwrap_or(ExpiryOrder::AscendingId);
             let taken = sessions.take_expired(now, timeout, order);
-            let shown = taken.map(|(broker, epoch)| format!("{broker}@{}", epoch.0));
+            let shown = taken.map(|(broker, epoch)| format!("{}@{}", broker.0, epoch.0));
             Some(Answer::default().with_some("expired", shown))
         }
         other => return Err(format!("`{other}` is none of touch, state, scan")),

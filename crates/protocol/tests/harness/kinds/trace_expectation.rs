@@ -1,6 +1,7 @@
 //! What a line of a trace expects: partitions as tuples, errors, the order of records.
 
 use highwater_protocol::control::{LastKnownElr, LeaderRecoveryState, PartitionRegistration};
+use highwater_protocol::node_ids::NodeIds;
 use highwater_protocol::{BrokerId, BrokerList, ErrorCode, LeaderEpoch, PartitionEpoch};
 
 use super::controller::{Outcome, label};
@@ -167,7 +168,7 @@ fn state(
 /// Writes a partition as a tuple.
 fn tuple(partition: &PartitionRegistration) -> String {
     let PartitionRegistration { leader_epoch, partition_epoch, .. } = partition;
-    let leader = partition.leader.map_or_else(|| "-1".to_owned(), |leader| leader.to_string());
+    let leader = partition.leader.map_or_else(|| "-1".to_owned(), |leader| leader.0.to_string());
     let mut text =
         format!("{leader}/{}/{} {}", leader_epoch.0, partition_epoch.0, show(&partition.isr));
     let mut part = |name: &str, list: &[BrokerId]| {
@@ -180,7 +181,7 @@ fn tuple(partition: &PartitionRegistration) -> String {
     part("adding=", &partition.adding);
     part("replicas=", &partition.replicas);
     if !partition.last_known_elr.is_empty() {
-        text += &format!(" lke[{}]", partition.last_known_elr);
+        text += &format!(" lke[{}]", partition.last_known_elr.text(&NodeIds::default()));
     }
     if partition.recovery == LeaderRecoveryState::Recovering {
         text += " R";

@@ -94,8 +94,6 @@ pub(super) const LAYERS: &[(&str, &[&str])] = &[
             "highwater-storyboard",
         ],
     ),
-    // Only re-exports, for other people's programs. No crate here may use it.
-    ("highwater-explain", &["highwater-before"]),
     ("highwater-raster", &["highwater-figure", "highwater-phrase", "highwater-scenario"]),
     ("highwater-args", &["highwater-protocol", "highwater-scenario", "highwater-words"]),
     (

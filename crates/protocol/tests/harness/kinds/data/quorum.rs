@@ -102,7 +102,7 @@ impl Bench for QuorumBench {
 
     fn show(&self, answer: Answer) -> Answer {
         let voter = &self.voter;
-        let id = |id: Option<BrokerId>| id.map_or_else(|| "none".into(), |id| id.to_string());
+        let id = |id: Option<BrokerId>| id.map_or_else(|| "none".into(), |id| id.0.to_string());
         answer
             .with_optional("role", name(&voter.role))
             .with_optional("epoch", voter.epoch.to_string())

@@ -3,6 +3,7 @@
 use highwater_protocol::health::MinIsrState;
 use highwater_protocol::isr::PendingIsr;
 use highwater_protocol::leader::{Leadership, RemoteReplica};
+use highwater_protocol::node_ids::NodeIds;
 use highwater_protocol::{BrokerId, BrokerSet};
 
 use super::notation;
@@ -41,8 +42,8 @@ fn show_leadership(bench: &ReplicaBench, leadership: &Leadership, answer: Answer
     };
     let pending = match leadership.isr.pending() {
         None => "none".to_owned(),
-        Some(PendingIsr::Expand(replica)) => format!("+{replica}"),
-        Some(PendingIsr::Shrink(out)) => format!("-{out}"),
+        Some(PendingIsr::Expand(replica)) => format!("+{}", replica.0),
+        Some(PendingIsr::Shrink(out)) => format!("-{}", NodeIds::default().join(out.iter())),
     };
     let mut answer = answer
         .with_optional("epoch-start", leadership.epoch_start.to_string())
@@ -85,10 +86,10 @@ fn show_broker_epoch(bench: &ReplicaBench, member: BrokerId) -> String {
 /// The members of a proposed ISR with the broker epochs that the request names, as in `0:1,1:-1`.
 pub(super) fn members(bench: &ReplicaBench, isr: &[BrokerId]) -> String {
     let members: Vec<String> =
-        isr.iter().map(|id| format!("{id}:{}", show_broker_epoch(bench, *id))).collect();
+        isr.iter().map(|id| format!("{}:{}", id.0, show_broker_epoch(bench, *id))).collect();
     members.join(",")
 }
 
 fn show_set(set: BrokerSet) -> String {
-    format!("[{set}]")
+    format!("[{}]", NodeIds::default().join(set.iter()))
 }
