@@ -31,7 +31,7 @@ jobs:
             echo "::error::the tag is $GITHUB_REF_NAME, but Cargo.toml has version ${id##*@}"
             exit 1
           fi
-      - run: cargo xtask package --verify
+      - run: cargo xtask package
       - uses: actions/upload-artifact@v7
         with:
           name: release

@@ -34,16 +34,8 @@ const MODULES: &[(&str, &str)] = &[
     ("tradeoffs", "Trade"),
 ];
 
-/// `scenarios` is a symbolic link, which `cargo package` replaces with the files. Git on Windows may check it out
-/// as a plain file.
-fn scenarios() -> &'static str {
-    if Path::new("scenarios").is_dir() { "scenarios" } else { "../../scenarios" }
-}
-
 fn main() -> Result<(), Box<dyn Error>> {
     println!("cargo::rerun-if-changed=build.rs");
-    let scenarios = scenarios();
-    println!("cargo::rustc-env=SCENARIOS={scenarios}");
     let folder = env::var("OUT_DIR")?;
     let folder = Path::new(&folder);
     let keys = highwater_words::keys(catalog::KEYS)?;
@@ -52,6 +44,7 @@ fn main() -> Result<(), Box<dyn Error>> {
     // The page fetches its catalogue, so editing a sentence or a title must not rebuild its modules.
     #[cfg(feature = "embedded")]
     {
+        let scenarios = "../../scenarios";
         println!("cargo::rerun-if-changed={scenarios}");
         if let Err(error) = catalog::write(Path::new(scenarios), folder) {
             println!("cargo::error={error}");
@@ -75,7 +68,7 @@ fn table(keys: &[Key<'_>]) -> Result<String, std::fmt::Error> {
 fn messages(keys: &[Key<'_>]) -> Result<String, std::fmt::Error> {
     let mut code = String::new();
     for (module, prefix) in MODULES {
-        writeln!(code, "#[doc(hidden)]\npub mod {module} {{ crate::compose::messages! {{")?;
+        writeln!(code, "pub mod {module} {{ crate::compose::messages! {{")?;
         for Key { name, values, .. } in keys.iter().filter(|key| !key.has_why) {
             if let Some(rest) = name.strip_prefix(prefix)
                 && rest.starts_with(char::is_uppercase)

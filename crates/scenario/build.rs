@@ -7,11 +7,7 @@ use std::error::Error;
 use std::path::Path;
 use std::{env, fs};
 
-/// `scenarios` is a symbolic link, which `cargo package` replaces with the files. Git on Windows may check it out
-/// as a plain file.
-fn scenarios() -> &'static str {
-    if Path::new("scenarios").is_dir() { "scenarios" } else { "../../scenarios" }
-}
+const SCENARIOS: &str = "../../scenarios";
 
 /// The rows of each table, as Rust expressions.
 #[derive(Default)]
@@ -61,7 +57,7 @@ impl<'a> Tables<'a> {
         if !self.slugs.insert(slug) {
             return Err(format!("`{slug}` is listed twice"));
         }
-        let path = format!("{}/{file}.hw", scenarios());
+        let path = format!("{SCENARIOS}/{file}.hw");
         if !Path::new(&path).is_file() {
             return Err(format!("scenarios/{file}.hw does not exist"));
         }
@@ -81,10 +77,8 @@ impl<'a> Tables<'a> {
 }
 
 fn main() -> Result<(), Box<dyn Error>> {
-    let folder = scenarios();
-    println!("cargo::rustc-env=SCENARIOS={folder}");
-    println!("cargo::rerun-if-changed={folder}/library.txt");
-    let list = fs::read_to_string(format!("{folder}/library.txt"))?;
+    println!("cargo::rerun-if-changed={SCENARIOS}/library.txt");
+    let list = fs::read_to_string(format!("{SCENARIOS}/library.txt"))?;
     let mut tables = Tables::default();
     for (number, line) in (1..).zip(list.lines()) {
         if let Err(error) = tables.add(line.trim()) {

@@ -1,5 +1,7 @@
 //! The page: shows what the engine did and passes on what the reader asks for.
 //!
+//! This crate is internal to Highwater.
+//!
 //! Components read values and send an [`intent::Intent`]; the one [`store::Store`] at the root makes
 //! something of it and is alone in touching a timeline. No rule of Kafka is decided here, and
 //! nothing is drawn that isn't in a scene.

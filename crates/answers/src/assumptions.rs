@@ -158,7 +158,6 @@ pub fn below_caption(run: &Timeline, lang: Lang) -> Option<String> {
 }
 
 /// The assumptions of a run that its comparison with another run can depend on.
-#[doc(hidden)]
 #[must_use]
 pub fn below_comparison(run: &Timeline, comparison: &Comparison, lang: Lang) -> Option<String> {
     let mut assumptions = Assumption::of(run);

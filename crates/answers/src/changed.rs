@@ -19,14 +19,12 @@ use highwater_scenario::{Difference, ScriptEnd, Settings, Timeline, differences}
 use crate::comparison::Comparison;
 use crate::document::{Answer, Block};
 use crate::moment::Moment;
-#[doc(hidden)]
 pub use settings::differing_settings;
 
 /// The most details that are listed.
 const DETAILS_MAX: usize = 5;
 
 /// Two runs of one script: their comparison, their settings, and how their last states differ.
-#[doc(hidden)]
 #[derive(Debug)]
 pub struct Change {
     pub comparison: Comparison,
@@ -113,7 +111,6 @@ pub(crate) fn ended(end: &ScriptEnd, scenario: &Scenario, lang: Lang) -> EndWord
 
 /// How a script ended; `text` writes the condition of a line that was never fulfilled.
 #[must_use]
-#[doc(hidden)]
 pub fn script_end(
     end: &ScriptEnd,
     locale: &Locale,
@@ -202,7 +199,6 @@ pub(crate) fn fate_in(cluster: &Cluster, name: &Rc<str>) -> FateWord {
 }
 
 /// What its producer has been told there.
-#[doc(hidden)]
 #[must_use]
 pub fn answer_in(cluster: &Cluster, name: &str) -> AnswerWord {
     let acks = cluster.ledger().by_name(name).map(|id| cluster.ledger().batch(id).acks);

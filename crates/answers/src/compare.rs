@@ -24,7 +24,6 @@ const SUGGESTIONS: [&str; 3] = ["hw,elr", "hw,kip101,kip279,kip320", "kip320,str
 /// differs and the verdict so far. No settings at all stand for the run beside the version that is
 /// furthest from it. `kept` holds the runs of the columns for the next question.
 #[must_use]
-#[doc(hidden)]
 pub fn side_by_side(moment: Moment<'_>, settings: &[Settings], kept: &mut Columns) -> Answer {
     let lang = moment.lang;
     let furthest =
@@ -98,7 +97,6 @@ fn generation_choices(lang: Lang) -> Block {
 }
 
 /// The oldest generation or common release, or the newest for a run under that or an older one.
-#[doc(hidden)]
 #[must_use]
 pub fn furthest(own: KafkaVersion) -> KafkaVersion {
     if own.release().is_some() {
@@ -111,7 +109,6 @@ pub fn furthest(own: KafkaVersion) -> KafkaVersion {
 }
 
 /// The settings that a column stands for: its version, and what else is not the scenario's own.
-#[doc(hidden)]
 #[must_use]
 pub fn column_name(scenario: &Scenario, settings: &Settings, lang: Lang) -> String {
     let kafka = settings.kafka(scenario);

@@ -10,7 +10,6 @@ mod windows;
 pub use fault::Fault;
 pub use injector::FaultInjector;
 pub use trial::{STEPS_MAX, Trial, Until, Writes, steps_max};
-#[doc(hidden)]
 pub use windows::windows_with_progress;
 pub use windows::{WINDOW_STEPS_MAX, Windows, windows};
 

@@ -61,33 +61,24 @@ pub enum Block {
     /// What can be asked next: words for a question.
     Choices(Vec<(String, String)>),
     /// A remark in small print.
-    #[doc(hidden)]
     Note(Line),
     /// What was read, the main result, and its details.
-    #[doc(hidden)]
     Article { source: String, title: String, blocks: Vec<Block> },
     /// Blocks under a title. `name` is the same in every language.
-    #[doc(hidden)]
     Section { name: String, title: String, blocks: Vec<Block> },
     /// Findings or recommendations.
-    #[doc(hidden)]
     Items(Vec<Item>),
     /// Blocks that a page shows on request.
-    #[doc(hidden)]
     Details { summary: String, blocks: Vec<Block> },
     /// Preformatted text. With the label `copy`, a page has a button that copies it.
-    #[doc(hidden)]
     Code { text: String, copy: Option<String> },
     /// Named rows with a picture each, such as logs.
-    #[doc(hidden)]
     Chart { rows: Vec<ChartRow>, more: Line, legend: String },
     /// Small cards, such as containers.
-    #[doc(hidden)]
     Cards(Vec<Card>),
 }
 
 /// A finding or a recommendation.
-#[doc(hidden)]
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub struct Item {
     pub line: Line,
@@ -96,7 +87,6 @@ pub struct Item {
 }
 
 /// How much attention an item needs.
-#[doc(hidden)]
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
 pub enum Severity {
     #[default]
@@ -108,7 +98,6 @@ pub enum Severity {
 }
 
 /// A row of a chart. Its `description` says in words what `svg` shows.
-#[doc(hidden)]
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct ChartRow {
     pub name: String,
@@ -117,7 +106,6 @@ pub struct ChartRow {
 }
 
 /// A name with a few short lines.
-#[doc(hidden)]
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Card {
     pub name: String,
@@ -177,7 +165,6 @@ pub enum Piece {
         search: String,
     },
     /// A link that opens in a new tab.
-    #[doc(hidden)]
     Link { text: String, href: String },
 }
 

@@ -32,7 +32,6 @@ pub fn with_captions(
 
 /// A finding that ends by healing the links between brokers, which it has cut only to hold fetches back. Otherwise the
 /// followers would leave the ISR after its last step.
-#[doc(hidden)]
 #[must_use]
 pub fn with_healed_links(found: &str) -> Option<String> {
     let scenario = Rc::new(Scenario::parse(found).ok()?);

@@ -20,7 +20,6 @@ pub fn render(answer: &Answer, ids: &NodeIds) -> String {
 }
 
 /// A text as it is written within an element.
-#[doc(hidden)]
 #[must_use]
 pub fn escaped(text: &str) -> String {
     let mut out = Html(String::new(), NodeIds::default());

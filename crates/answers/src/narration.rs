@@ -157,7 +157,6 @@ pub fn between(timeline: &Timeline, from: usize, to: usize, lang: Lang) -> Strin
 }
 
 /// The clauses of that sentence, and the faults that have none.
-#[doc(hidden)]
 #[must_use]
 pub fn clauses(timeline: &Timeline, from: usize, to: usize) -> (Vec<Clause>, Vec<&Event>) {
     let (before, after) = (timeline.state_at(from), timeline.state_at(to));
@@ -176,14 +175,12 @@ pub fn clauses(timeline: &Timeline, from: usize, to: usize) -> (Vec<Clause>, Vec
 }
 
 /// The events that lead from one position to another.
-#[doc(hidden)]
 #[must_use]
 pub fn events_between(timeline: &Timeline, from: usize, to: usize) -> Vec<&Event> {
     (from + 1..=to).flat_map(|at| timeline.events_at(at)).collect()
 }
 
 /// One event of a run, and its explanation.
-#[doc(hidden)]
 #[must_use]
 pub fn sentence(timeline: &Timeline, event: &Event, lang: Lang) -> Sentence {
     let position = timeline.position_of(event.id).unwrap_or(timeline.len());
@@ -202,7 +199,6 @@ pub fn sentence(timeline: &Timeline, event: &Event, lang: Lang) -> Sentence {
 }
 
 /// The reason that its sentence gives, from the state after it.
-#[doc(hidden)]
 #[must_use]
 pub fn reason(timeline: &Timeline, state: &Cluster, event: &Event) -> Option<Reason> {
     // A script writes a dead disk as two commands.
@@ -217,7 +213,6 @@ pub fn reason(timeline: &Timeline, state: &Cluster, event: &Event) -> Option<Rea
 }
 
 /// The first sentence of a text, and the rest.
-#[doc(hidden)]
 #[must_use]
 pub fn split_first_sentence(text: &str) -> (&str, &str) {
     let end = text.match_indices(['.', '!', '?']).find(|(at, _)| {

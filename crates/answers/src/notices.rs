@@ -55,7 +55,6 @@ pub fn errors_by_line(timeline: &Timeline, lang: Lang) -> Vec<(u32, String)> {
 }
 
 /// How to make a text pass that was written for a default that has been corrected since.
-#[doc(hidden)]
 #[must_use]
 pub fn restoring_hint(timeline: &Timeline, lang: Lang) -> Option<String> {
     timeline.restoring_line().map(|line| releases::restores_session(lang, line))
@@ -151,7 +150,6 @@ fn instead(cluster: &Cluster, found: &Condition) -> Option<Clause> {
 }
 
 /// What has slowed down the producers most, in the cluster that they use or else in the one that they have left.
-#[doc(hidden)]
 #[must_use]
 pub fn slowdown_cause(run: &Timeline, lang: Lang) -> Option<String> {
     let clusters = run.last_clusters();
@@ -162,7 +160,6 @@ pub fn slowdown_cause(run: &Timeline, lang: Lang) -> Option<String> {
 }
 
 /// The order of starts that avoids a race for the metadata of either cluster.
-#[doc(hidden)]
 #[must_use]
 pub fn metadata_race(run: &Timeline, lang: Lang) -> Option<String> {
     let clusters = run.last_clusters();

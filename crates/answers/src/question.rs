@@ -43,7 +43,6 @@ pub enum Question {
     /// for what is worth a comparison.
     CompareSettings(Vec<Settings>),
     /// The playground's failures under two releases, with the run's topic and producer settings.
-    #[doc(hidden)]
     Upgrade(KafkaVersion, KafkaVersion),
 }
 

@@ -23,9 +23,7 @@ use highwater_phrase::{Label, caption, cause};
 use crate::changed;
 use crate::document::{Answer, Block, Line, Piece, Row};
 use crate::moment::Moment;
-#[doc(hidden)]
 pub use history::{History, Statement};
-#[doc(hidden)]
 pub use replicas::{ReplicaHistory, When};
 use subject::RecordSubject;
 
@@ -77,7 +75,6 @@ pub fn record(moment: Moment<'_>, name: &str) -> Option<Answer> {
 }
 
 /// The same before it is worded.
-#[doc(hidden)]
 #[must_use]
 pub fn history(moment: Moment<'_>, name: &str) -> Option<History> {
     RecordSubject::find(moment, name).map(|subject| History::of(&subject))

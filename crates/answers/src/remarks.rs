@@ -47,7 +47,6 @@ pub fn old_java_producer(scenario: &Scenario, settings: &Settings, lang: Lang) -
 }
 
 /// Why a follower never catches up at the end of a run. The playground has this in its result.
-#[doc(hidden)]
 #[must_use]
 pub fn endless_copy(run: &Timeline, lang: Lang) -> Option<String> {
     let copy = &run.last().catch_ups().into_iter().find(|it| it.time_left.is_none())?;
@@ -56,7 +55,6 @@ pub fn endless_copy(run: &Timeline, lang: Lang) -> Option<String> {
 }
 
 /// Why MirrorMaker never catches up at the end of a run, or did not before the source was lost or left.
-#[doc(hidden)]
 #[must_use]
 pub fn slow_mirror(run: &Timeline, lang: Lang) -> Option<String> {
     let pair = run.pair().filter(|pair| pair.source.has_sizes())?;
@@ -95,7 +93,6 @@ pub fn of_run(run: &Timeline, outcome: &RunOutcome, lang: Lang) -> Vec<String> {
 }
 
 /// What the release, the client and the disks have done to a run with this outcome.
-#[doc(hidden)]
 #[must_use]
 pub fn of_settings(run: &Timeline, outcome: &RunOutcome, lang: Lang) -> Vec<String> {
     let (scenario, settings) = (run.model(), run.settings());

@@ -53,7 +53,6 @@ pub fn upgrade(from: KafkaVersion, to: KafkaVersion, settings: &Settings, lang: 
 }
 
 /// As [`upgrade`]. Before each failure, `on_progress` gets how many of how many failures are done.
-#[doc(hidden)]
 pub fn upgrade_with_progress(
     from: KafkaVersion,
     to: KafkaVersion,

@@ -19,7 +19,6 @@ use highwater_scene::Mark;
 
 use crate::document::{Answer, Block};
 use crate::moment::Moment;
-#[doc(hidden)]
 pub use marks::Present;
 use past::Past;
 
@@ -44,7 +43,6 @@ pub fn mark(moment: Moment<'_>, mark: &str) -> Option<Answer> {
 }
 
 /// The same, with another wording of what it says about the present.
-#[doc(hidden)]
 pub fn mark_worded_by(
     moment: Moment<'_>,
     mark: Mark,
@@ -54,7 +52,6 @@ pub fn mark_worded_by(
 }
 
 /// What a chain adds to the sentence of an event.
-#[doc(hidden)]
 pub fn detail_worded_by(
     moment: Moment<'_>,
     event: &Event,
@@ -65,7 +62,6 @@ pub fn detail_worded_by(
 }
 
 /// The events that explain one, nearest first, and the root cause with its event.
-#[doc(hidden)]
 #[must_use]
 pub fn causes(moment: Moment<'_>, event: EventId) -> (Vec<EventId>, Option<(EventId, Root)>) {
     let chain = chain::of(Past::of(moment), event);

@@ -1,16 +1,15 @@
 //! Command-line arguments that the `highwater` command and the lab share.
+//!
+//! This crate is internal to Highwater.
 
-#[doc(hidden)]
 pub mod completion;
 mod settings;
 mod values;
-#[doc(hidden)]
 pub mod versions;
 
 use clap::{Command, Parser};
 pub use clap_complete::Shell;
 
-#[doc(hidden)]
 pub use settings::{
     ClusterFlags, FlagsWithoutVersion, ProducerFlags, SettingFlags, TopicFlags, VersionFlags,
 };
@@ -25,7 +24,6 @@ pub fn parse<P: Parser>(arguments: &[String]) -> Result<P, clap::Error> {
 }
 
 /// As [`parse`], for a program that has added to the help of its command.
-#[doc(hidden)]
 pub fn parse_with<P: Parser>(
     command: &mut Command,
     arguments: &[String],
@@ -36,7 +34,6 @@ pub fn parse_with<P: Parser>(
 }
 
 /// The subcommands that a command line names, outermost first.
-#[doc(hidden)]
 #[must_use]
 pub fn subcommands<'a>(command: &'a Command, arguments: &[String]) -> Vec<&'a Command> {
     let mut path: Vec<&Command> = Vec::new();

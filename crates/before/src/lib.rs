@@ -1,5 +1,7 @@
 //! Which single event would lose what on a real cluster: as it stands, or while a plan or a setting is carried out.
 //!
+//! This crate is internal to Highwater.
+//!
 //! [`cluster::analyze`] answers for a whole cluster. The engine's verdicts say what is lost:
 //! no rule of Kafka is decided here, and nothing opens a file.
 //!
@@ -8,14 +10,10 @@
 pub mod cluster;
 mod endurance;
 mod event_kind;
-#[doc(hidden)]
 pub mod files;
 mod harm;
-#[doc(hidden)]
 pub mod inputs;
-#[doc(hidden)]
 pub mod markdown;
-#[doc(hidden)]
 pub mod medium;
 mod objection;
 mod own_cluster;
@@ -33,7 +31,6 @@ pub use event_kind::EventKind;
 pub use harm::{LostShare, Toll};
 pub use objection::Objection;
 pub use plan::{JsonWanted, Place, PlanError, PlanWanted, PlannedChange, PlannedMove, read_plan};
-#[doc(hidden)]
 pub use ranking::Harm;
 pub use remedies::{Advice, Mishap, Remedy};
 pub use situation::Situation;

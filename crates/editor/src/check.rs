@@ -57,12 +57,10 @@ pub struct Diagnostic {
     /// What was probably meant.
     pub fix: Option<String>,
     /// For an error, the entry of the `reference` catalog whose example shows the statement.
-    #[doc(hidden)]
     pub example: Option<Example>,
 }
 
 /// Where a valid line like a wrong one is found.
-#[doc(hidden)]
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 pub struct Example {
     /// The key of the entry.
@@ -72,7 +70,6 @@ pub struct Example {
 }
 
 /// What a figure is played with besides its text.
-#[doc(hidden)]
 #[derive(Default)]
 pub struct BlockOptions {
     /// The text of the library figure that the block names.
@@ -89,7 +86,6 @@ impl Document<'_> {
     }
 
     /// The same for a block of a note, or a text that names a library figure.
-    #[doc(hidden)]
     #[must_use]
     pub fn check_block(&self, options: &BlockOptions, lang: Lang) -> Report {
         // The caller reports invalid options, since they are not part of the text.

@@ -14,7 +14,6 @@ use serde::Deserialize;
 use crate::settings::restricted;
 
 /// A change of a figure. Sides and scenes count from 0.
-#[doc(hidden)]
 #[derive(Clone, PartialEq, Eq, Debug, Deserialize)]
 #[serde(rename_all = "camelCase")]
 pub enum FigureEdit {
@@ -34,7 +33,6 @@ pub enum FigureEdit {
 }
 
 /// The text of a run as a figure that ends with its result. Unless it has controls, it gets those that change its outcome without a warning.
-#[doc(hidden)]
 #[must_use]
 pub fn as_figure(text: &str) -> Option<String> {
     let figure = open(text)?;
@@ -56,7 +54,6 @@ pub fn as_figure(text: &str) -> Option<String> {
 }
 
 /// The text after an edit. `None` if the text has errors, or if the edit is about the result or would hide the first scene.
-#[doc(hidden)]
 #[must_use]
 pub fn edit_figure(text: &str, edit: &FigureEdit) -> Option<String> {
     let edited = match edit {

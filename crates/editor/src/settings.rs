@@ -10,7 +10,6 @@ use highwater_scenario::{Action, Fit, Generations, Held, ScriptEnd, Settings, Ti
 use serde::Serialize;
 
 /// The text that "Open in the editor" begins with.
-#[doc(hidden)]
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[serde(rename_all = "camelCase")]
 pub struct Draft {
@@ -39,7 +38,6 @@ fn read_settings(query: &str, scenario: &Scenario) -> Option<Settings> {
 }
 
 /// As [`apply_settings`], with a figure's controls, and with a contrast to the run under `before`.
-#[doc(hidden)]
 #[must_use]
 pub fn draft(
     text: &str,

@@ -55,6 +55,7 @@
 //!     assert_eq!(cluster.verdicts().len(), lost, "acks={}", acks.name());
 //! }
 //! ```
+#![warn(missing_docs)]
 
 pub mod age;
 mod agenda;

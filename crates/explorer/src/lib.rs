@@ -1,5 +1,7 @@
 //! Explores what can go wrong: every schedule within a budget of faults, shortest first.
 //!
+//! This crate is internal to Highwater.
+//!
 //! [`search`] is a bounded breadth-first search that knows nothing of Kafka: it visits the states
 //! of a [`search::Model`] in order of faults, then of steps, so the first broken property comes
 //! with a shortest trace. [`kafka`] is one partition of Kafka as such a model, made of the

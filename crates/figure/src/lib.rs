@@ -6,6 +6,7 @@
 //!
 //! This crate knows no browser and no clock; whoever shows a figure decides how long a beat takes. It makes no
 //! verdict and no rule: what is lost, the engine says, and why, [`highwater_answers`].
+#![warn(missing_docs)]
 
 mod beat;
 mod comparison;

@@ -1,17 +1,15 @@
 //! Text as people save, copy and paste it: the first step in reading a paste, a plan or a scenario.
 //!
+//! This crate is internal to Highwater.
+//!
 //! Nothing here adds or removes a line, so errors can name the line of the original.
 
 mod encoding;
 mod markup;
 mod noise;
-#[doc(hidden)]
 pub mod prefix;
-#[doc(hidden)]
 pub mod stream;
-#[doc(hidden)]
 pub mod units;
-#[doc(hidden)]
 pub mod wrapped;
 
 use std::borrow::Cow;
@@ -31,7 +29,6 @@ pub fn clean(text: &str) -> String {
 }
 
 /// Like [`clean`], without copying a text that is clean already.
-#[doc(hidden)]
 #[must_use]
 pub fn cleaned(text: &str) -> Cow<'_, str> {
     let is_plain = |text: &str| all_bytes(text, |byte| matches!(byte, b' '..=b'~' | b'\t' | b'\n'));

@@ -28,7 +28,6 @@ pub fn is_log(line: &str) -> bool {
 }
 
 /// Whether a word is the level of a logged line.
-#[doc(hidden)]
 #[must_use]
 pub fn is_level(word: &str) -> bool {
     matches!(

@@ -36,21 +36,18 @@ pub fn describe(kafka: KafkaVersion, topic: &str) -> String {
 }
 
 /// `kafka-topics.sh` with the cluster's address.
-#[doc(hidden)]
 #[must_use]
 pub fn topics_tool(release: Release) -> String {
     format!("kafka-topics.sh {}", address(release, Release::FIRST_WITH_TOPICS_BY_BROKER))
 }
 
 /// `kafka-configs.sh` with the cluster's address.
-#[doc(hidden)]
 #[must_use]
 pub fn configs_tool(release: Release) -> String {
     format!("kafka-configs.sh {}", address(release, Release::FIRST_WITH_CONFIGS_BY_BROKER))
 }
 
 /// `kafka-reassign-partitions.sh` with the cluster's address and a plan.
-#[doc(hidden)]
 #[must_use]
 pub fn reassign_tool(release: Release, file: &str) -> String {
     let address = address(release, Release::FIRST_WITH_REASSIGN_BY_BROKER);
@@ -58,7 +55,6 @@ pub fn reassign_tool(release: Release, file: &str) -> String {
 }
 
 /// The command that gives a topic a setting, written as `name=value`.
-#[doc(hidden)]
 #[must_use]
 pub fn alter_topic(release: Release, topic: &str, setting: &str) -> String {
     let (tool, topic) = (configs_tool(release), shell_quote(topic));
@@ -66,7 +62,6 @@ pub fn alter_topic(release: Release, topic: &str, setting: &str) -> String {
 }
 
 /// The command that sets the default of all brokers, written as `name=value`.
-#[doc(hidden)]
 #[must_use]
 pub fn alter_cluster(setting: &str) -> String {
     format!(
@@ -75,7 +70,6 @@ pub fn alter_cluster(setting: &str) -> String {
 }
 
 /// The command that finalizes an upgrade to a version.
-#[doc(hidden)]
 #[must_use]
 pub fn finalize(kafka: KafkaVersion) -> String {
     let release = release_of(kafka);
@@ -89,7 +83,6 @@ pub fn finalize(kafka: KafkaVersion) -> String {
 }
 
 /// The command that creates a topic.
-#[doc(hidden)]
 #[must_use]
 pub fn create_topic(
     release: Release,

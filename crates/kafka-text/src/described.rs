@@ -91,40 +91,29 @@ pub enum Wanted {
     /// An input within the size limits.
     SmallerInput,
     /// An input within this limit.
-    #[doc(hidden)]
     Within(Limit),
     /// The state in which the partition first appears.
-    #[doc(hidden)]
     SameState { earlier_line: usize, is_in_earlier_input: bool },
     /// Any of the formats that are read.
-    #[doc(hidden)]
     KnownFormat,
     /// A topic or a known log message, in an input without any other line.
-    #[doc(hidden)]
     KnownContent,
     /// A version of the snapshot format that this release reads.
-    #[doc(hidden)]
     SnapshotVersion,
     /// No second snapshot.
-    #[doc(hidden)]
     OneSnapshot,
     /// A snapshot with a topic.
-    #[doc(hidden)]
     VisibleTopics,
     /// Topics beside the sizes of their logs.
-    #[doc(hidden)]
     TopicsOfSizes,
     /// Topics instead of a reassignment plan.
-    #[doc(hidden)]
     TopicsOfPlan,
     /// Topics beside the output of the tool that was found.
-    #[doc(hidden)]
     TopicsOfTool,
 }
 
 /// A limit on the size of the input.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-#[doc(hidden)]
 pub enum Limit {
     Bytes,
     Partitions,

@@ -1,11 +1,12 @@
 //! The text of Kafka's own tools and files, printed from a simulated cluster and, where somebody has such a text, read.
 //!
+//! This crate is internal to Highwater.
+//!
 //! Column names, tabs, spaces and numbers are Kafka's interface, so that what a reader sees here is
 //! what `kafka-topics.sh` and a log directory would show. This crate never changes a cluster and
 //! never translates: Kafka's tools speak English only.
 
 pub mod checkpoint;
-#[doc(hidden)]
 pub mod commands;
 pub mod described;
 pub mod election;
@@ -13,7 +14,6 @@ pub mod groups;
 pub mod paste;
 pub mod quorum;
 pub mod reassignment;
-#[doc(hidden)]
 pub mod snapshot;
 pub mod topics;
 

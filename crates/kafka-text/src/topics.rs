@@ -31,7 +31,6 @@ pub fn describe(cluster: &Cluster) -> String {
 }
 
 /// The same for the topics whose names are selected.
-#[doc(hidden)]
 #[must_use]
 pub fn describe_where(cluster: &Cluster, selects: impl Fn(&str) -> bool) -> String {
     let mut text = String::new();
@@ -178,7 +177,6 @@ fn visible_leader(cluster: &Cluster, partition: &PartitionRegistration) -> Optio
 }
 
 /// One partition's line of [`describe`].
-#[doc(hidden)]
 #[must_use]
 pub fn describe_partition(cluster: &Cluster, id: PartitionId) -> String {
     let place = cluster.config().partition(id);

@@ -31,7 +31,6 @@ pub(crate) const SETTLE_MS: Millis = 3_000;
 ///
 /// # Errors
 /// Why the scenario can't be played.
-#[doc(hidden)]
 pub fn run(
     scenario: &Rc<Scenario>,
     kafka: impl Into<KafkaVersion>,
@@ -58,7 +57,6 @@ pub(crate) fn script_end(run: &Timeline) -> usize {
 ///
 /// # Errors
 /// Why the scenario can't be played.
-#[doc(hidden)]
 pub fn record(scenario: &Rc<Scenario>, kafka: impl Into<KafkaVersion>) -> Result<Witness, String> {
     let kafka = kafka.into();
     let overrides = Settings::of_kafka(kafka);

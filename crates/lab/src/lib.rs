@@ -1,5 +1,7 @@
 //! The lab: plays scenarios on real Kafka clusters of this machine, and keeps what they did.
 //!
+//! This crate is internal to Highwater.
+//!
 //! A cluster lives in a room of its own (namespaces of Linux), whose end is the end of everything in it. It is told by
 //! Kafka's own clients what to do; what it did is read from its logs, its metadata and Kafka's own tools.
 //!
@@ -53,6 +55,5 @@ pub mod compare;
 pub mod engine;
 pub mod page;
 pub mod program;
-#[doc(hidden)]
 pub mod totals;
 pub mod witness;

@@ -45,14 +45,12 @@ pub fn replay(real: &Witness) -> Result<Witness, String> {
 }
 
 /// The title of a recording's page.
-#[doc(hidden)]
 #[must_use]
 pub fn title(Witness { played, .. }: &Witness) -> String {
     format!("{} · Apache Kafka {}", played.name().replace('.', " · "), played.kafka)
 }
 
 /// The tables of a recording's page, as HTML; `others` are releases with the same result.
-#[doc(hidden)]
 #[must_use]
 pub fn comparison(real: &Witness, engine: &Witness, others: &[&str]) -> String {
     let (played, mut html) = (&real.played, String::new());

@@ -17,7 +17,6 @@ use highwater_scenario::{Action, Fit, ScriptEnd, Timeline, judge};
 
 /// The script of a run without roles, loops and restrictions, with the run's settings as its own.
 #[must_use]
-#[doc(hidden)]
 pub fn without_roles(run: &Timeline) -> Scenario {
     let mut script = Vec::new();
     let start = run.state_at(0);

@@ -10,7 +10,6 @@ use crate::marks;
 
 /// A label in the diagram.
 #[derive(Clone, PartialEq, Eq, Debug)]
-#[expect(missing_docs, reason = "each variant is its text in the catalogues")]
 pub enum ApplicationLabel {
     Inbox,
     Workers,
@@ -46,24 +45,15 @@ pub enum ApplicationLabel {
     NextOffset(String),
     /// The same in every language.
     Plain(String),
-    #[doc(hidden)]
     Rebalancing,
-    #[doc(hidden)]
     DeadLetters,
-    #[doc(hidden)]
     AfterFailures(String, u32),
-    #[doc(hidden)]
     Effects,
-    #[doc(hidden)]
     StopIf,
-    #[doc(hidden)]
     ConditionMet(String),
-    #[doc(hidden)]
     NotInLog(String),
-    #[doc(hidden)]
     OutOfOrder(String),
     /// A value, and the id of the broker that has it.
-    #[doc(hidden)]
     OnBroker(String, String),
 }
 

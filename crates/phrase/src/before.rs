@@ -3,7 +3,7 @@
 use crate::compose::messages;
 
 messages! {
-    #[doc(hidden)] no_voter_repair() = BeforeNoVoterRepair;
+    no_voter_repair() = BeforeNoVoterRepair;
     // The input
     read(topics, partitions, brokers, sources) = BeforeRead;
     skipped(lines) = BeforeSkipped;
@@ -17,13 +17,13 @@ messages! {
     missing_output() = BeforeMissingOutput;
 
     // Headlines
-    #[doc(hidden)] gap(line, quote) = BeforeGap;
+    gap(line, quote) = BeforeGap;
     selection(line, quote) = BeforeSelection;
-    #[doc(hidden)] quorum_failed(line) = BeforeQuorumFailed;
-    #[doc(hidden)] unreachable(ids) = BeforeUnreachable;
-    #[doc(hidden)] only_voter(id) = BeforeOnlyVoter;
-    #[doc(hidden)] broker_differs(ids, setting) = BeforeBrokerDiffers;
-    #[doc(hidden)] default_differs(setting) = BeforeDefaultDiffers;
+    quorum_failed(line) = BeforeQuorumFailed;
+    unreachable(ids) = BeforeUnreachable;
+    only_voter(id) = BeforeOnlyVoter;
+    broker_differs(ids, setting) = BeforeBrokerDiffers;
+    default_differs(setting) = BeforeDefaultDiffers;
     nothing_in_part() = BeforeNothingInPart;
     undescribed(topics) = BeforeUndescribed;
     missing_description(topic) = BeforeMissingDescription;
@@ -56,11 +56,11 @@ messages! {
     if_no_elr() = BeforeIfNoElr;
     if_version(releases) = BeforeIfVersion;
     if_lost_power() = BeforeIfLostPower;
-    #[doc(hidden)] if_unclean_shutdown() = BeforeIfUncleanShutdown;
-    #[doc(hidden)] if_clean_shutdown() = BeforeIfCleanShutdown;
+    if_unclean_shutdown() = BeforeIfUncleanShutdown;
+    if_clean_shutdown() = BeforeIfCleanShutdown;
     if_stale_elr() = BeforeIfStaleElr;
     if_last_in_sync() = BeforeIfLastInSync;
-    #[doc(hidden)] if_voters_lag() = BeforeIfVotersLag;
+    if_voters_lag() = BeforeIfVotersLag;
     if_worst() = BeforeIfWorst;
 
     // Lists
@@ -110,10 +110,10 @@ messages! {
     taken_down(ids) = BeforeTakenDown;
     lagging(ids) = BeforeLagging;
     stale_voters(ids) = BeforeStaleVoters;
-    #[doc(hidden)] lagging_voters(ids) = BeforeLaggingVoters;
-    #[doc(hidden)] unreachable_voters(ids) = BeforeUnreachableVoters;
-    #[doc(hidden)] some_voter_lags() = BeforeSomeVoterLags;
-    #[doc(hidden)] lagging_voter_may_be_down() = BeforeLaggingVoterMayBeDown;
+    lagging_voters(ids) = BeforeLaggingVoters;
+    unreachable_voters(ids) = BeforeUnreachableVoters;
+    some_voter_lags() = BeforeSomeVoterLags;
+    lagging_voter_may_be_down() = BeforeLaggingVoterMayBeDown;
     now_offline(partitions) = BeforeNowOffline;
     now_rejecting(partitions) = BeforeNowRejecting;
     now_under_replicated(partitions) = BeforeNowUnderReplicated;
@@ -124,8 +124,8 @@ messages! {
     start_first(ids) = BeforeStartFirst;
     check_log_dirs(ids) = BeforeCheckLogDirs;
     needs_election() = BeforeNeedsElection;
-    #[doc(hidden)] may_need_election() = BeforeMayNeedElection;
-    #[doc(hidden)] hazards_page() = BeforeHazardsPage;
+    may_need_election() = BeforeMayNeedElection;
+    hazards_page() = BeforeHazardsPage;
     wait_for_replicas() = BeforeWaitForReplicas;
 
     // Restarts, faults and racks
@@ -187,7 +187,6 @@ messages! {
     risk_stale_leader() = BeforeRiskStaleLeader;
     risk_rack() = BeforeRiskRack;
     verify() = BeforeVerify;
-    #[doc(hidden)]
     throttle_stalls(rate) = BeforeThrottleStalls;
     lower_first() = BeforeLowerFirst;
     clean_first() = BeforeCleanFirst;
@@ -266,117 +265,69 @@ messages! {
     plan_once(partition) = BeforePlanOnce;
 
     // Snapshots
-    #[doc(hidden)]
     taken_at(time) = BeforeTakenAt;
     old_snapshot(age) = BeforeOldSnapshot;
     snapshot_from_future() = BeforeSnapshotFromFuture;
-    #[doc(hidden)]
     missing_hidden() = BeforeMissingHidden;
-    #[doc(hidden)]
     hidden_partitions(count) = BeforeHiddenPartitions;
-    #[doc(hidden)]
     may_hide_topics(request, why) = BeforeMayHideTopics;
-    #[doc(hidden)]
     missing_listener(count) = BeforeMissingListener;
-    #[doc(hidden)]
     metadata_behind() = BeforeMetadataBehind;
-    #[doc(hidden)]
     metadata_differs() = BeforeMetadataDiffers;
-    #[doc(hidden)]
     metadata_unconfirmed() = BeforeMetadataUnconfirmed;
-    #[doc(hidden)]
     quorum_not_read(why) = BeforeQuorumNotRead;
-    #[doc(hidden)]
     no_controller() = BeforeNoController;
-    #[doc(hidden)]
     not_fetching(ids) = BeforeNotFetching;
-    #[doc(hidden)]
     reassignments_not_read(why) = BeforeReassignmentsNotRead;
-    #[doc(hidden)]
     snapshot_version(found, version) = BeforeSnapshotVersion;
-    #[doc(hidden)]
     second_snapshot(line) = BeforeSecondSnapshot;
-    #[doc(hidden)]
     no_visible_topics() = BeforeNoVisibleTopics;
-    #[doc(hidden)]
     assume_agreement() = BeforeAssumeAgreement;
-    #[doc(hidden)]
     unknown_controller_unclean() = BeforeUnknownControllerUnclean;
-    #[doc(hidden)]
     wait_minimum() = BeforeWaitMinimum;
 
     // Inputs that are refused
-    #[doc(hidden)]
     two_states(line, partition, earlier) = BeforeTwoStates;
-    #[doc(hidden)]
     two_states_across(line, partition, earlier) = BeforeTwoStatesAcross;
-    #[doc(hidden)]
     too_many_skipped(max) = BeforeTooManySkipped;
-    #[doc(hidden)]
     unknown_format(line, quote) = BeforeUnknownFormat;
-    #[doc(hidden)]
     nothing_known() = BeforeNothingKnown;
-    #[doc(hidden)]
     known_formats() = BeforeKnownFormats;
 
     // A topic in the playground
-    #[doc(hidden)]
     title_playground() = BeforeTitlePlayground;
-    #[doc(hidden)]
     playground_intro() = BeforePlaygroundIntro;
-    #[doc(hidden)]
     playground_settings(rf, min, unclean) = BeforePlaygroundSettings;
-    #[doc(hidden)]
     playground_assumed(value) = BeforePlaygroundAssumed;
-    #[doc(hidden)]
     on() = BeforeOn;
-    #[doc(hidden)]
     off() = BeforeOff;
-    #[doc(hidden)]
     playground_impossible() = BeforePlaygroundImpossible;
-    #[doc(hidden)]
     playground_release(release) = BeforePlaygroundRelease;
-    #[doc(hidden)]
     playground_assumed_release(release) = BeforePlaygroundAssumedRelease;
-    #[doc(hidden)]
     playground_state() = BeforePlaygroundState;
-    #[doc(hidden)]
     playground_voters(count) = BeforePlaygroundVoters;
-    #[doc(hidden)]
     playground_brokers(shown, count) = BeforePlaygroundBrokers;
 
     // The restart of a separate controller
-    #[doc(hidden)]
     can_restart_controller(id) = BeforeCanRestartController;
-    #[doc(hidden)]
     controller_restart_unknown(id) = BeforeControllerRestartUnknown;
-    #[doc(hidden)]
     do_not_restart_controller(id) = BeforeDoNotRestartController;
 
     // Other reasons against an all-clear
-    #[doc(hidden)]
-    #[doc(hidden)]
     logged_fault(line, quote) = BeforeLoggedFault;
     logged_start(line) = BeforeLoggedStart;
     logged_leader_change(line) = BeforeLoggedLeaderChange;
     zone_of_start(zone) = BeforeZoneOfStart;
     empty_input(name) = BeforeEmptyInput;
-    #[doc(hidden)]
     logged_isr(line) = BeforeLoggedIsr;
     unknown_command(line, quote) = BeforeUnknownCommand;
-    #[doc(hidden)]
     stop_not_shown(line, quote) = BeforeStopNotShown;
     misplaced_plan(line) = BeforeMisplacedPlan;
     only_sizes() = BeforeOnlySizes;
-    #[doc(hidden)]
     not_understood(line, quote) = BeforeNotUnderstood;
-    #[doc(hidden)]
     several_not_understood(line, quote, more) = BeforeSeveralNotUnderstood;
-    #[doc(hidden)]
     unreached(ids) = BeforeUnreached;
-    #[doc(hidden)]
     not_reached(ids) = BeforeNotReached;
-    #[doc(hidden)]
     may_list_brokers(line, ids) = BeforeMayListBrokers;
 
     // Logs beside a snapshot, and replicas in transition
@@ -387,38 +338,22 @@ messages! {
     title_state() = BeforeTitleState;
 
     // The voters and their disks
-    #[doc(hidden)]
     quorum_conflict(line) = BeforeQuorumConflict;
-    #[doc(hidden)]
     single_controller() = BeforeSingleController;
-    #[doc(hidden)]
     brokers_can_fail() = BeforeBrokersCanFail;
-    #[doc(hidden)]
     add_controllers(id) = BeforeAddControllers;
-    #[doc(hidden)]
     needs_dynamic_quorum() = BeforeNeedsDynamicQuorum;
-    #[doc(hidden)]
     replaced_voters(ids) = BeforeReplacedVoters;
-    #[doc(hidden)]
     rolling_replace_voters(ids) = BeforeRollingReplaceVoters;
-    #[doc(hidden)]
     replace_voter(id) = BeforeReplaceVoter;
-    #[doc(hidden)]
     find_old_directory() = BeforeFindOldDirectory;
-    #[doc(hidden)]
     wait_majority() = BeforeWaitMajority;
 
     // Finalized levels
-    #[doc(hidden)]
     finalized_levels(levels) = BeforeFinalizedLevels;
-    #[doc(hidden)]
     elr_disabled() = BeforeElrDisabled;
-    #[doc(hidden)]
     elr_preview() = BeforeElrPreview;
-    #[doc(hidden)]
     raise_cluster_minimum(setting, value) = BeforeRaiseClusterMinimum;
-    #[doc(hidden)]
     check_inheriting_topics() = BeforeCheckInheritingTopics;
-    #[doc(hidden)]
     playground_features(names) = BeforePlaygroundFeatures;
 }

@@ -11,7 +11,6 @@ use crate::lang::Lang;
 
 /// What a message under way says.
 #[derive(Clone, PartialEq, Eq, Debug)]
-#[expect(missing_docs, reason = "the fields are named for what they are")]
 pub enum MessageWord {
     /// A follower fetches from an offset.
     Fetch { offset: u32 },
@@ -68,7 +67,6 @@ pub enum MessageWord {
 impl MessageWord {
     /// A caption short enough for the picture.
     #[must_use]
-    #[doc(hidden)]
     pub fn short_text(&self, locale: &Locale) -> String {
         let same = |text, value: TextValue<'_>| template(locale.lang, text, &[value]);
         match *self {
@@ -112,7 +110,6 @@ impl MessageWord {
 
     /// The whole of it, with sender and receiver.
     #[must_use]
-    #[doc(hidden)]
     pub fn long_text(&self, locale: &Locale, from: Node, to: Node) -> String {
         let content = self.content(locale);
         format!("{} → {}: {content}", locale.node(from), locale.node(to))
@@ -263,7 +260,6 @@ pub enum PredictWord<'a> {
 impl PredictWord<'_> {
     /// The question.
     #[must_use]
-    #[doc(hidden)]
     pub fn localize(self, locale: &Locale) -> String {
         match self {
             PredictWord::Leader(partition) => text!(locale, PredictLeader { partition }),

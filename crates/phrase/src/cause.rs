@@ -168,7 +168,6 @@ fn stop(locale: &Locale, by: Key, broker: BrokerId, how: Stop) -> String {
 
 /// What an answer to "why?" is called.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-#[expect(missing_docs, reason = "the fields are named for what they are")]
 pub enum Title {
     /// Of an event.
     Event,
@@ -193,7 +192,6 @@ pub enum Title {
 impl Title {
     /// The title.
     #[must_use]
-    #[doc(hidden)]
     pub fn localize(self, locale: &Locale) -> String {
         match self {
             Title::Event => text!(locale, WhyTitle),
@@ -211,7 +209,6 @@ impl Title {
 
 /// How things stand, where no event says it.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-#[expect(missing_docs, reason = "the fields are named for what they are")]
 pub enum StandingWord<'a> {
     /// A leader's high watermark waits for these.
     HeldBy { ends: &'a [(u8, u32)], at: u32, log_end: u32, holders: &'a [u8] },
@@ -234,14 +231,12 @@ pub enum StandingWord<'a> {
     /// A copy has been outside the ISR since the run began.
     OutsideAsBegun { isr: &'a [u8] },
     /// A leader's high watermark is not the minimum of the log ends that it knows now.
-    #[doc(hidden)]
     NotRecomputed { at: u32 },
 }
 
 impl StandingWord<'_> {
     /// The sentence.
     #[must_use]
-    #[doc(hidden)]
     pub fn localize(&self, locale: &Locale) -> String {
         match *self {
             StandingWord::HeldBy { ends, at, log_end, holders } => {
@@ -284,7 +279,6 @@ impl StandingWord<'_> {
 
 /// What a chain adds to an event, with numbers of the state before or after it.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-#[expect(missing_docs, reason = "the fields are named for what they are")]
 pub enum Detail<'a> {
     /// Whom an election could choose from.
     Candidates { replicas: &'a [u8], isr: &'a [u8], elr: Option<&'a [u8]>, alive: &'a [u8] },
@@ -307,7 +301,6 @@ pub enum Detail<'a> {
 impl Detail<'_> {
     /// The sentence.
     #[must_use]
-    #[doc(hidden)]
     pub fn localize(&self, locale: &Locale) -> String {
         match *self {
             Detail::Candidates { replicas, isr, elr: None, alive } => text!(

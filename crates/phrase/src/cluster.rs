@@ -81,8 +81,6 @@ messages! {
     add_output() = ClusterAddOutput;
 
     // Snapshots and logs
-    #[doc(hidden)]
     guide_snapshot() = ClusterGuideSnapshot;
-    #[doc(hidden)]
     guide_logs() = ClusterGuideLogs;
 }

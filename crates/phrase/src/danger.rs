@@ -22,7 +22,6 @@ pub enum FaultWord<'a> {
 impl FaultWord<'_> {
     /// Its name.
     #[must_use]
-    #[doc(hidden)]
     pub fn localize(self, locale: &Locale) -> String {
         match self {
             FaultWord::Stop(broker, Stop::Clean) => text!(locale, FaultOfClean { broker }),
@@ -37,13 +36,13 @@ impl FaultWord<'_> {
 }
 
 messages! {
-    #[doc(hidden)] anyway_by_order(records) = DangerAnywayByOrder;
-    #[doc(hidden)] by_order(faults) = DangerByOrder;
-    #[doc(hidden)] undecided() = DangerUndecided;
-    #[doc(hidden)] leaderless(partitions) = DangerLeaderless;
-    #[doc(hidden)] cost_unknown() = DangerCostUnknown;
-    #[doc(hidden)] windows_undecided() = WindowsUndecided;
-    #[doc(hidden)] window_undecided(fault) = WindowUndecided;
+    anyway_by_order(records) = DangerAnywayByOrder;
+    by_order(faults) = DangerByOrder;
+    undecided() = DangerUndecided;
+    leaderless(partitions) = DangerLeaderless;
+    cost_unknown() = DangerCostUnknown;
+    windows_undecided() = WindowsUndecided;
+    window_undecided(fault) = WindowUndecided;
 }
 
 /// A fault that loses records.

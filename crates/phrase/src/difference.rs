@@ -21,10 +21,8 @@ pub enum FateWord {
     /// Nobody has it.
     Absent,
     /// Some replica has it, and the leader is down or has not taken over.
-    #[doc(hidden)]
     LeaderDown,
     /// Some replica has it, and there is no leader.
-    #[doc(hidden)]
     NoLeader,
 }
 
@@ -43,7 +41,6 @@ pub enum AnswerWord {
     /// It may or may not exist.
     Unknown(&'static str),
     /// It was sent with `acks=0`.
-    #[doc(hidden)]
     Sent,
 }
 
@@ -64,7 +61,6 @@ pub enum EndWord {
 
 /// One thing that differs; before and after.
 #[derive(Clone, PartialEq, Eq, Debug)]
-#[expect(missing_docs, reason = "the fields are named for what they are")]
 pub enum DifferenceWord<'a> {
     /// The script ended in another way.
     End(EndWord),
@@ -123,7 +119,6 @@ impl EndWord {
 impl DifferenceWord<'_> {
     /// The difference in a sentence.
     #[must_use]
-    #[doc(hidden)]
     pub fn localize(&self, locale: &Locale) -> String {
         match *self {
             DifferenceWord::End(ref end) => end.say(locale.lang),

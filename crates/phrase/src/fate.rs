@@ -69,7 +69,6 @@ impl Term {
 
 /// Something that is said of a record.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-#[expect(missing_docs, reason = "the fields are named for what they are")]
 pub enum RecordStatement<'a> {
     /// A leader appended it.
     Append { broker: u8, first: u32, end: u32, epoch: u32 },
@@ -108,7 +107,6 @@ pub enum RecordStatement<'a> {
 impl RecordStatement<'_> {
     /// The text.
     #[must_use]
-    #[doc(hidden)]
     pub fn localize(&self, locale: &Locale) -> String {
         match *self {
             RecordStatement::Append { broker, first, end, epoch } => {
@@ -153,16 +151,12 @@ pub enum CopyState {
     /// Never there.
     NeverHad,
     /// Gone with the disk.
-    #[doc(hidden)]
     DiskLost,
     /// Below the log start offset.
-    #[doc(hidden)]
     Deleted,
     /// Removed by the log cleaner.
-    #[doc(hidden)]
     Compacted,
     /// Below the local start of a tiered log.
-    #[doc(hidden)]
     Remote,
 }
 
@@ -201,14 +195,12 @@ pub fn down(lang: Lang, state: &str) -> String {
 }
 
 /// A record that counts as lost while there is no verdict about it.
-#[doc(hidden)]
 #[must_use]
 pub fn lost_without_verdict(lang: Lang) -> String {
     text!(lang, FateLostWithoutVerdict)
 }
 
 /// A broker, and how records left its log.
-#[doc(hidden)]
 #[must_use]
 pub fn removed(locale: &Locale, broker: BrokerId, state: CopyState) -> String {
     let broker = highwater_engine::Node::Broker(broker);
@@ -219,8 +211,8 @@ pub fn removed(locale: &Locale, broker: BrokerId, state: CopyState) -> String {
 }
 
 messages! {
-    #[doc(hidden)] polled(member) = FatePolled;
-    #[doc(hidden)] cleaned() = FateCleaned;
-    #[doc(hidden)] kept_without_ack() = FateKeptWithoutAck;
-    #[doc(hidden)] aborted() = FateAborted;
+    polled(member) = FatePolled;
+    cleaned() = FateCleaned;
+    kept_without_ack() = FateKeptWithoutAck;
+    aborted() = FateAborted;
 }

@@ -74,10 +74,8 @@ pub enum MistakeWord<'a> {
     /// More lines than a scenario may have.
     TooLong(u32),
     /// Kafka has no such version.
-    #[doc(hidden)]
     NoSuchVersion(VersionError),
     /// The scenario's version does not support this.
-    #[doc(hidden)]
     NotInVersion(KafkaVersion),
     /// Highwater does not support this setting.
     UnsupportedSetting,
@@ -89,13 +87,9 @@ pub enum MistakeWord<'a> {
     NeedsSetting(&'a str),
     /// `restart` is only for brokers.
     OnlyBrokersRestart,
-    #[doc(hidden)]
     Exceeds(&'static str),
-    #[doc(hidden)]
     NoMirror,
-    #[doc(hidden)]
     ThirdCluster,
-    #[doc(hidden)]
     NotOnTarget,
 }
 
@@ -138,13 +132,9 @@ pub enum AcceptedWord<'a> {
     RecordInEpoch,
     /// What may follow a backslash.
     Escape,
-    #[doc(hidden)]
     Size,
-    #[doc(hidden)]
     Speed,
-    #[doc(hidden)]
     Long(i64),
-    #[doc(hidden)]
     Days(u32),
 }
 

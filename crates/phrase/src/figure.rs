@@ -47,7 +47,6 @@ pub enum Temptation<'a> {
 impl Temptation<'_> {
     /// As a sentence.
     #[must_use]
-    #[doc(hidden)]
     pub fn localize(self, locale: &Locale) -> String {
         match self {
             Temptation::Kept(name, count) => text!(locale, TemptKept { name, count }),
@@ -61,9 +60,9 @@ impl Temptation<'_> {
 }
 
 crate::compose::messages! {
-    #[doc(hidden)] predict_acked(name) = FigurePredictAcked;
-    #[doc(hidden)] predict_offset(name) = FigurePredictOffset;
-    #[doc(hidden)] is_acked() = FigureIsAcked;
-    #[doc(hidden)] is_not_acked() = FigureIsNotAcked;
-    #[doc(hidden)] is_absent() = FigureIsAbsent;
+    predict_acked(name) = FigurePredictAcked;
+    predict_offset(name) = FigurePredictOffset;
+    is_acked() = FigureIsAcked;
+    is_not_acked() = FigureIsNotAcked;
+    is_absent() = FigureIsAbsent;
 }

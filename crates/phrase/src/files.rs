@@ -3,7 +3,7 @@
 use crate::compose::messages;
 
 messages! {
-    #[doc(hidden)] static_quorum() = FilesStaticQuorum;
+    static_quorum() = FilesStaticQuorum;
     // The page
     example_epochs() = FilesExampleEpochs;
     example_high_watermarks() = FilesExampleHighWatermarks;
@@ -168,30 +168,19 @@ messages! {
     compose_one_host() = FilesComposeOneHost;
 
     // Logs, Strimzi and server.properties
-    #[doc(hidden)]
     example_log() = FilesExampleLog;
-    #[doc(hidden)]
     needs_id() = FilesNeedsId;
-    #[doc(hidden)]
     no_other_nodes() = FilesNoOtherNodes;
-    #[doc(hidden)]
     assumed_nodes(ids) = FilesAssumedNodes;
     assumed_node() = FilesAssumedNode;
     assumed_cluster(cluster) = FilesAssumedCluster;
-    #[doc(hidden)]
     configuration_limits() = FilesConfigurationLimits;
-    #[doc(hidden)]
     does_not_start(names) = FilesDoesNotStart;
-    #[doc(hidden)]
     image_needs_kraft() = FilesImageNeedsKraft;
-    #[doc(hidden)]
     image_needs_all_settings() = FilesImageNeedsAllSettings;
-    #[doc(hidden)]
     offsets_min_above_rf(rf, min) = FilesOffsetsMinAboveRf;
 
     // Assumptions about Strimzi and server.properties
-    #[doc(hidden)]
     no_version(release) = FilesNoVersion;
-    #[doc(hidden)]
     strimzi_ids() = FilesStrimziIds;
 }

@@ -23,7 +23,6 @@ messages! {
 
 /// The state of a broker or replica in the picture.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-#[expect(missing_docs, reason = "each variant is its text in the catalogues")]
 pub enum HostState {
     Frozen,
     DiskFull,

@@ -8,7 +8,6 @@ use crate::lang::Lang;
 
 /// What a broker is to a partition, in the sentence that sums it up.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-#[expect(missing_docs, reason = "the fields are named for what they are")]
 pub enum StandWord {
     /// It leads.
     Leads { epoch: u32 },
@@ -28,7 +27,6 @@ pub enum StandWord {
 
 /// A copy that a sentence sums up.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-#[expect(missing_docs, reason = "the fields are named for what they are")]
 pub struct CopyWord<'a> {
     pub broker: u8,
     pub partition: &'a str,
@@ -38,7 +36,6 @@ pub struct CopyWord<'a> {
 
 /// What a follower is about to do.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-#[expect(missing_docs, reason = "the fields are named for what they are")]
 pub enum FetchWord {
     /// It fetches.
     Fetching { leader: u8, offset: u32 },
@@ -52,7 +49,6 @@ pub enum FetchWord {
 
 /// Something that waits at a broker.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-#[expect(missing_docs, reason = "the fields are named for what they are")]
 pub enum WaitWord<'a> {
     /// A write waits for the high watermark.
     Write { name: &'a str, count: u32, hw: u32 },
@@ -65,7 +61,6 @@ pub enum WaitWord<'a> {
 impl StandWord {
     /// The sentence.
     #[must_use]
-    #[doc(hidden)]
     pub fn localize(self, locale: &Locale, copy: CopyWord<'_>) -> String {
         let CopyWord { broker, partition, leo, hw } = copy;
         match self {
@@ -94,7 +89,6 @@ impl StandWord {
 impl FetchWord {
     /// The sentence.
     #[must_use]
-    #[doc(hidden)]
     pub fn localize(self, locale: &Locale) -> String {
         match self {
             FetchWord::Fetching { leader, offset } => text!(locale, FetchGoesOn { leader, offset }),
@@ -108,7 +102,6 @@ impl FetchWord {
 impl WaitWord<'_> {
     /// In a few words.
     #[must_use]
-    #[doc(hidden)]
     pub fn localize(self, locale: &Locale) -> String {
         match self {
             WaitWord::Write { name, count, hw } => {

@@ -1,5 +1,7 @@
 //! What the page and the command line say, in Korean and in English.
 //!
+//! This crate is internal to Highwater.
+//!
 //! Every message is mapped once, not once for each language, to a key and its values by name. What a
 //! language says under a key is in its file, `words/ko.txt` or `words/en.txt`; [`pack`] loads these, and by
 //! default they are part of the program. Korean particles are chosen by how the word before them is read
@@ -29,10 +31,8 @@
 
 pub mod application;
 mod argument;
-#[doc(hidden)]
 pub mod assessment;
 pub mod before;
-#[doc(hidden)]
 pub mod capacity;
 pub mod caption;
 pub mod cause;
@@ -54,9 +54,7 @@ pub mod label;
 mod lang;
 mod locale;
 mod messages;
-#[doc(hidden)]
 pub mod metadata;
-#[doc(hidden)]
 pub mod mirror;
 pub mod operator;
 pub mod outcome;
@@ -66,12 +64,10 @@ pub mod picture;
 pub mod playground;
 mod record_label;
 pub mod refusal;
-#[doc(hidden)]
 pub mod releases;
 pub mod schedule;
 pub mod searching;
 pub mod site;
-#[doc(hidden)]
 pub mod status;
 pub mod step;
 pub mod tell;
@@ -80,11 +76,9 @@ pub use compose::grouped;
 pub use label::Label;
 pub use lang::Lang;
 pub use locale::Locale;
-#[doc(hidden)]
 pub use messages::{
     author, budget, checks, consumers, copies, decisions, glossary, logs, marks, menus, moments,
     result, snapshot, tiers, tradeoffs,
 };
-#[doc(hidden)]
 pub use record_label::{record_label, traffic_number};
 pub use tell::Sentence;

@@ -6,7 +6,6 @@ use highwater_protocol::node_ids::NodeIds;
 use crate::lang::Lang;
 
 /// The reader's language, and the `node.id` of the brokers that are named. A text that names a broker needs both.
-#[doc(hidden)]
 #[derive(Clone, PartialEq, Eq, Debug)]
 #[non_exhaustive]
 pub struct Locale {

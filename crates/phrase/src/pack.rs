@@ -41,7 +41,7 @@ const EN: &str = include_str!(concat!(env!("OUT_DIR"), "/en.txt"));
 pub const VERSION: u32 = hash(hash(KEYS_HASH, LIBRARY), env!("CARGO_PKG_VERSION").as_bytes());
 
 /// Titles are matched to scenarios by position, so a cached catalog must be for the same list.
-const LIBRARY: &[u8] = include_bytes!(concat!("../", env!("SCENARIOS"), "/library.txt"));
+const LIBRARY: &[u8] = include_bytes!("../../../scenarios/library.txt");
 
 /// Where the words of each language are kept, in the order of [`Lang::ALL`].
 struct Shelf([OnceLock<Vec<PackedText<'static>>>; 2]);
@@ -104,7 +104,6 @@ pub fn catalog(lang: Lang) -> &'static str {
 
 /// Writes the [`catalog`] as the files that pages load.
 #[cfg(feature = "embedded")]
-#[doc(hidden)]
 pub fn write_for_pages(folder: &std::path::Path, lang: Lang) -> std::io::Result<()> {
     highwater_words::catalog::write_for_pages(folder, lang.tag(), catalog(lang))
 }

@@ -161,66 +161,62 @@ impl Locale {
 }
 
 /// The label of a fetch request that the leader holds.
-#[doc(hidden)]
 #[must_use]
 pub fn fetch_waits(lang: Lang) -> String {
     text!(lang, DiagramFetchWaits {})
 }
 
 /// A response with an error, in the legend.
-#[doc(hidden)]
 #[must_use]
 pub fn error_response(lang: Lang) -> String {
     text!(lang, DiagramErrorResponse {})
 }
 
 /// The high watermark that a stopped broker has on disk.
-#[doc(hidden)]
 #[must_use]
 pub fn checkpoint(lang: Lang, offset: u32) -> String {
     text!(lang, DiagramCheckpoint { offset: &offset.to_string() })
 }
 
 messages! {
-    #[doc(hidden)] epoch_file() = DiagramEpochFile;
-    #[doc(hidden)] watermark_file() = DiagramWatermarkFile;
-    #[doc(hidden)] no_entry() = DiagramNoEntry;
-    #[doc(hidden)] no_file() = DiagramNoFile;
-    #[doc(hidden)] removed_replica() = DiagramRemovedReplica;
-    #[doc(hidden)] isr_size(size) = DiagramIsrSize;
-    #[doc(hidden)] fetches_from(broker) = DiagramFetchesFrom;
-    #[doc(hidden)] client_menu(name) = DiagramClientMenu;
-    #[doc(hidden)] operate(partition) = DiagramOperate;
-    #[doc(hidden)] rack_controllers(names) = DiagramRackControllers;
-    #[doc(hidden)] stalled(count) = DiagramStalled;
-    #[doc(hidden)] no_link_to(names) = DiagramNoLink;
-    #[doc(hidden)] segment() = DiagramSegment;
-    #[doc(hidden)] tombstone() = DiagramTombstone;
-    #[doc(hidden)] last_in_sync() = DiagramLastInSync;
-    #[doc(hidden)] no_connection() = DiagramNoConnection;
-    #[doc(hidden)] readable(hw) = DiagramReadable;
-    #[doc(hidden)] watermark_behind(hw) = DiagramWatermarkBehind;
-    #[doc(hidden)] committed_end(hw) = DiagramCommittedEnd;
-    #[doc(hidden)] waiting_count(count) = DiagramWaitingCount;
-    #[doc(hidden)] awaits_ack() = DiagramAwaitsAck;
-    #[doc(hidden)] retrying() = DiagramRetrying;
-    #[doc(hidden)] rejected_retrying() = DiagramRejectedRetrying;
-    #[doc(hidden)] resent() = DiagramResent;
-    #[doc(hidden)] failed() = DiagramFailed;
-    #[doc(hidden)] sent_without_ack() = DiagramSentWithoutAck;
-    #[doc(hidden)] unaware_of_loss() = DiagramUnawareOfLoss;
-    #[doc(hidden)] eligible() = DiagramEligible;
-    #[doc(hidden)] formerly_in_sync() = DiagramFormerlyInSync;
-    #[doc(hidden)] diverges_at(offset) = DiagramDivergesAt;
-    #[doc(hidden)] diverged() = DiagramDiverged;
-    #[doc(hidden)] leader_down() = DiagramLeaderDown;
-    #[doc(hidden)] not_noticed() = DiagramNotNoticed;
-    #[doc(hidden)]
+    epoch_file() = DiagramEpochFile;
+    watermark_file() = DiagramWatermarkFile;
+    no_entry() = DiagramNoEntry;
+    no_file() = DiagramNoFile;
+    removed_replica() = DiagramRemovedReplica;
+    isr_size(size) = DiagramIsrSize;
+    fetches_from(broker) = DiagramFetchesFrom;
+    client_menu(name) = DiagramClientMenu;
+    operate(partition) = DiagramOperate;
+    rack_controllers(names) = DiagramRackControllers;
+    stalled(count) = DiagramStalled;
+    no_link_to(names) = DiagramNoLink;
+    segment() = DiagramSegment;
+    tombstone() = DiagramTombstone;
+    last_in_sync() = DiagramLastInSync;
+    no_connection() = DiagramNoConnection;
+    readable(hw) = DiagramReadable;
+    watermark_behind(hw) = DiagramWatermarkBehind;
+    committed_end(hw) = DiagramCommittedEnd;
+    waiting_count(count) = DiagramWaitingCount;
+    awaits_ack() = DiagramAwaitsAck;
+    retrying() = DiagramRetrying;
+    rejected_retrying() = DiagramRejectedRetrying;
+    resent() = DiagramResent;
+    failed() = DiagramFailed;
+    sent_without_ack() = DiagramSentWithoutAck;
+    unaware_of_loss() = DiagramUnawareOfLoss;
+    eligible() = DiagramEligible;
+    formerly_in_sync() = DiagramFormerlyInSync;
+    diverges_at(offset) = DiagramDivergesAt;
+    diverged() = DiagramDiverged;
+    leader_down() = DiagramLeaderDown;
+    not_noticed() = DiagramNotNoticed;
     in_memory() = DiagramInMemory;
-    #[doc(hidden)] missing(name) = DiagramMissing;
-    #[doc(hidden)] isr_definition() = DefinitionIsr;
-    #[doc(hidden)] elr_definition() = DefinitionElr;
-    #[doc(hidden)] hw_definition() = DefinitionHw;
-    #[doc(hidden)] leo_definition() = DefinitionLeo;
-    #[doc(hidden)] epoch_definition() = DefinitionEpoch;
+    missing(name) = DiagramMissing;
+    isr_definition() = DefinitionIsr;
+    elr_definition() = DefinitionElr;
+    hw_definition() = DefinitionHw;
+    leo_definition() = DefinitionLeo;
+    epoch_definition() = DefinitionEpoch;
 }

@@ -9,14 +9,12 @@ use crate::pack;
 /// A text without values.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 #[non_exhaustive]
-#[expect(missing_docs, reason = "each variant is its text in the catalogues")]
 pub enum Text {
     NavPlayground = Key::PlayNavPlayground as isize,
     NavLearn = Key::PlayNavLearn as isize,
     NavLibrary = Key::PlayNavLibrary as isize,
     NavCluster = Key::PlayNavCluster as isize,
     NavWrite = Key::PlayNavWrite as isize,
-    #[doc(hidden)]
     NavManual = Key::PlayNavManual as isize,
     Unclean = Key::PlayUnclean as isize,
     Off = Key::PlayOff as isize,
@@ -37,7 +35,6 @@ pub enum Text {
     Score = Key::PlayScore as isize,
     TabGrid = Key::PlayTabGrid as isize,
     TabDetails = Key::PlayTabDetails as isize,
-    #[doc(hidden)]
     TabOperate = Key::OperateTitle as isize,
     TabInspect = Key::PlayTabInspect as isize,
     TabExplore = Key::PlayTabExplore as isize,
@@ -136,17 +133,14 @@ pub fn shortens_outage(lang: Lang, time: &str, price: &str) -> String {
 }
 
 messages! {
-    #[doc(hidden)]
     redo() = PlayRedo;
-    #[doc(hidden)]
     script_stopped() = PlayScriptStopped;
-    #[doc(hidden)]
     outcome_until(time) = PlayOutcomeUntil;
 }
 
 messages! {
-    #[doc(hidden)] challenge_by_hand() = PlayChallengeByHand;
-    #[doc(hidden)] next_challenge() = PlayNextChallenge;
-    #[doc(hidden)] challenges() = PlayChallenges;
-    #[doc(hidden)] challenge_welcome() = PlayChallengeWelcome;
+    challenge_by_hand() = PlayChallengeByHand;
+    next_challenge() = PlayNextChallenge;
+    challenges() = PlayChallenges;
+    challenge_welcome() = PlayChallengeWelcome;
 }

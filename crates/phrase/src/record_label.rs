@@ -17,7 +17,6 @@ pub fn record_label(name: &str) -> String {
 }
 
 /// 9 for `#I`: the number of the traffic's record that has this label.
-#[doc(hidden)]
 #[must_use]
 pub fn traffic_number(label: &str) -> Option<u32> {
     label.strip_prefix('#')?.bytes().try_fold(0_u32, |number, letter| {

@@ -5,7 +5,6 @@ use crate::lang::Lang;
 
 /// How far a search is.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
-#[expect(missing_docs, reason = "the fields are named for what they are")]
 pub struct Figures {
     pub states: u64,
     pub per_second: u64,

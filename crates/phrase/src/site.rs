@@ -144,5 +144,5 @@ pub fn same_on(lang: Lang, releases: &str) -> String {
 }
 
 crate::compose::messages! {
-    #[doc(hidden)] variants() = SiteVariants;
+    variants() = SiteVariants;
 }

@@ -20,13 +20,11 @@ pub enum Records {
     /// So many.
     Counted(u32),
     /// By their bytes.
-    #[doc(hidden)]
     Sized(u64),
 }
 
 /// One thing that happened in a step, or is so at its end.
 #[derive(Clone, PartialEq, Eq, Debug)]
-#[expect(missing_docs, reason = "each variant is its text in the catalogues")]
 pub enum Clause {
     Stopped(Vec<Node>, Stop),
     ShuttingDown(Vec<Node>),
@@ -43,17 +41,10 @@ pub enum Clause {
     NoLeader,
     NoEligibleLeader,
     AwaitingElection,
-    Isr {
-        isr: BrokerList,
-        elr: BrokerList,
-    },
+    Isr { isr: BrokerList, elr: BrokerList },
     Reassigned(BrokerList),
     Configured(&'static str, String),
-    Written {
-        records: Records,
-        result: ProduceOutcome,
-        holders: Vec<Node>,
-    },
+    Written { records: Records, result: ProduceOutcome, holders: Vec<Node> },
     SentWithoutAck(Records),
     Lost(Records),
     NotLost(String),
@@ -76,24 +67,13 @@ pub enum Clause {
     ActiveController(Option<BrokerId>),
     In(String, Box<Clause>),
     Nothing,
-    #[doc(hidden)]
-    RackLink {
-        racks: [String; 2],
-        is_cut: bool,
-    },
-    #[doc(hidden)]
+    RackLink { racks: [String; 2], is_cut: bool },
     SentLost(Records),
-    #[doc(hidden)]
     NewLeaderDown(BrokerId),
-    #[doc(hidden)]
     TombstoneMissed(BrokerId, String),
-    #[doc(hidden)]
     NoLongerSlow(Vec<Node>),
-    #[doc(hidden)]
     Restored(Records),
-    #[doc(hidden)]
     MetadataLost,
-    #[doc(hidden)]
     ClusterConfigured(&'static str, String),
 }
 

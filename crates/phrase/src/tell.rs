@@ -10,12 +10,10 @@ mod reason;
 mod replication;
 mod verdict;
 
-#[doc(hidden)]
 pub use reason::{LossCause, Reason};
 pub use replication::log_ends;
 pub(crate) use replication::said as log_ends_said;
 pub use verdict::Card;
-#[doc(hidden)]
 pub use verdict::loss_cause;
 pub(crate) use verdict::{cut_short, who_lost};
 
@@ -72,7 +70,6 @@ pub fn sentence(
 }
 
 /// The same for a caller that has chosen the reason.
-#[doc(hidden)]
 #[must_use]
 pub fn sentence_with_reason(
     cluster: &Cluster,
@@ -90,7 +87,6 @@ pub fn sentence_with_reason(
 }
 
 /// One of [`Cluster::verdict_groups`] in a sentence, given a state after its last verdict.
-#[doc(hidden)]
 #[must_use]
 pub fn group_sentence(
     cluster: &Cluster,
@@ -154,7 +150,6 @@ pub fn cards(
 }
 
 /// The [`cards`] of some verdicts.
-#[doc(hidden)]
 #[must_use]
 pub fn selected_cards(
     cluster: &Cluster,

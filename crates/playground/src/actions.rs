@@ -21,11 +21,8 @@ use highwater_protocol::produce::Acks;
 use highwater_protocol::read::Isolation;
 use highwater_scenario::Settings;
 
-#[doc(hidden)]
 pub use clients::{consumer_menu, key_partitions, producer_menu, traffic_plan};
-#[doc(hidden)]
 pub use groups::grouped;
-#[doc(hidden)]
 pub use next_write::leader_of_traffic;
 
 pub(crate) use next_write::crash_in_next_write;
@@ -38,7 +35,6 @@ const RETRIES: u32 = 2;
 const RECORDS_PER_MINUTE: u32 = 120;
 
 /// An action whose command can depend on the state in which it is taken.
-#[doc(hidden)]
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum Action {
     /// This command.
@@ -125,7 +121,6 @@ fn unused_name(cluster: &Cluster) -> Option<Rc<str>> {
 }
 
 /// An entry of a menu.
-#[doc(hidden)]
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct MenuItem {
     /// Names it in the page, in every language.
@@ -137,7 +132,6 @@ pub struct MenuItem {
 }
 
 /// The menu of a broker.
-#[doc(hidden)]
 #[must_use]
 pub fn broker_menu(cluster: &Cluster, broker: &Broker, lang: Lang) -> Vec<MenuItem> {
     let (id, locale) = (broker.id, Locale::of(lang, cluster));
@@ -200,7 +194,6 @@ pub fn broker_menu(cluster: &Cluster, broker: &Broker, lang: Lang) -> Vec<MenuIt
 }
 
 /// What a broker's menu calls a command, unless that names another node.
-#[doc(hidden)]
 #[must_use]
 pub fn menu_label(command: &Command, lang: Lang) -> Option<String> {
     let label = match command {
@@ -241,7 +234,6 @@ fn host_actions(cluster: &Cluster, id: BrokerId) -> impl Iterator<Item = HostAct
 }
 
 /// The actions for clients and controllers, which have no menu in the picture.
-#[doc(hidden)]
 #[must_use]
 pub fn client_menu(cluster: &Cluster, lang: Lang) -> Vec<MenuItem> {
     let from = StartAt::Edge(LogEdge::Earliest);

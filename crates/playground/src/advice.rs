@@ -17,7 +17,6 @@ use crate::grid::{settings_to_play, slider_position};
 pub const OUTAGE_MS: Millis = assessment::OUTAGE_MS;
 
 /// The sentence below the grid.
-#[doc(hidden)]
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Recommendation {
     /// The better settings, and their name, with which the sentence begins.
@@ -27,7 +26,6 @@ pub struct Recommendation {
 }
 
 /// Compares the runs of all [`settings_to_play`]; `None` while `result` lacks one.
-#[doc(hidden)]
 pub fn recommend(
     scenario: &Scenario,
     current: &Settings,

@@ -76,7 +76,6 @@ impl Challenge {
     }
 
     /// The challenge after it.
-    #[doc(hidden)]
     #[must_use]
     pub fn next(&self) -> Option<&'static Challenge> {
         ALL.iter().skip_while(|it| it.id != self.id).nth(1)
@@ -101,7 +100,6 @@ impl Challenge {
     }
 
     /// Whether the user has reached it by hand. A failure from the list would solve most with one press.
-    #[doc(hidden)]
     #[must_use]
     pub fn is_solved(&self, run: &Timeline, position: usize) -> bool {
         !run.has_script_after(run.position_at(0)) && self.is_won(run, position)

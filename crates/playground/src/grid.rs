@@ -3,7 +3,6 @@
 use std::rc::Rc;
 
 use highwater_answers::assessment::Assessment;
-#[doc(hidden)]
 pub use highwater_answers::assessment::slider_position;
 use highwater_protocol::produce::Acks;
 use highwater_protocol::sorting::SharedSort;
@@ -15,7 +14,6 @@ use serde::{Deserialize, Serialize};
 
 /// The settings that the grid and its advice need, the visible ones first.
 #[must_use]
-#[doc(hidden)]
 pub fn settings_to_play(scenario: &Scenario, current: &Settings) -> Vec<Settings> {
     let unclean = slider_position(scenario, current).unclean;
     let mut positions: Vec<Position> = Position::all().collect();
@@ -47,7 +45,6 @@ impl Request {
     ///
     /// # Errors
     /// What is wrong with the text or the settings.
-    #[doc(hidden)]
     pub fn assess(&self) -> Result<Vec<Assessment>, String> {
         let scenario = Scenario::parse(&self.text)
             .map_err(|errors| errors.first().map(ToString::to_string).unwrap_or_default())?;

@@ -184,7 +184,6 @@ pub enum Intent {
     /// Draw these partitions.
     OpenPartitions(Partitions),
     /// Open the one row of each partition into its replicas, or close it again.
-    #[doc(hidden)]
     ToggleReplicas,
     /// Show the operations on a partition.
     Operate(PartitionId),

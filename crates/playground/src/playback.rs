@@ -10,7 +10,6 @@ use highwater_scenario::Timeline;
 use crate::milestones::Milestone;
 pub use pace::Pace;
 pub use packets::{Packet, packet_shapes, packets};
-#[doc(hidden)]
 pub use stop::Stop;
 
 /// The playground opens with a few records in its logs, and the next one about to be written.
@@ -19,7 +18,6 @@ pub const OPENING_MS: Millis = 2_900;
 const STILL_MICROS: u64 = 1_200_000;
 
 /// Whether things move between two pictures.
-#[doc(hidden)]
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Motion {
     /// Messages move.
@@ -66,7 +64,6 @@ impl Playback {
     }
 
     /// Ends a pause early.
-    #[doc(hidden)]
     pub fn skip_pause(&mut self) {
         (self.pause, self.still) = (0, None);
     }
@@ -81,7 +78,6 @@ impl Playback {
     }
 
     /// Plays on from a position for so many µs of page time, and returns the new position.
-    #[doc(hidden)]
     pub fn play(
         &mut self,
         run: &Timeline,

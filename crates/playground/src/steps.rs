@@ -28,7 +28,6 @@ pub fn is_first_run(run: &Timeline) -> bool {
 
 /// A failure under settings that differ from the usual ones in one respect.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-#[expect(missing_docs, reason = "each is described by its failure and its settings")]
 pub enum Step {
     LeaderAcks,
     OneReplica,

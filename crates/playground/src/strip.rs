@@ -33,7 +33,6 @@ pub fn losses(state: &Cluster, width: Millis) -> Vec<Range<Millis>> {
 }
 
 /// When writes were accepted, but consumers did not get them or their acks were slow.
-#[doc(hidden)]
 #[must_use]
 pub fn delays(run: &Timeline) -> Vec<Range<Millis>> {
     /// Slow writes that follow each other this closely are one delay.
@@ -69,7 +68,6 @@ pub fn waiting(state: &Cluster) -> u32 {
 }
 
 /// The same in bytes, where they have sizes.
-#[doc(hidden)]
 #[must_use]
 pub fn waiting_amount(state: &Cluster) -> Amount {
     Amount::in_unit(
@@ -90,7 +88,6 @@ fn stalled(state: &Cluster) -> impl Iterator<Item = &Batch> {
 }
 
 /// Whether a write has failed without an answer from a broker, as in a crash of the producer.
-#[doc(hidden)]
 #[must_use]
 pub fn has_failed_unanswered(state: &Cluster) -> bool {
     state
@@ -100,7 +97,6 @@ pub fn has_failed_unanswered(state: &Cluster) -> bool {
 }
 
 /// A mark on the timeline.
-#[doc(hidden)]
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct Tick {
     /// Where.
@@ -110,7 +106,6 @@ pub struct Tick {
 }
 
 /// What a mark on the timeline stands for.
-#[doc(hidden)]
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum TickKind {
     /// The script has a caption.
@@ -124,7 +119,6 @@ pub enum TickKind {
 }
 
 /// The marks on the timeline, in order.
-#[doc(hidden)]
 #[must_use]
 pub fn ticks(timeline: &Timeline) -> Vec<Tick> {
     let mut ticks: Vec<Tick> = timeline

@@ -38,6 +38,7 @@
 //! accept_epoch_end(&mut follower, epoch_end(&leader, epoch), Generation::Kip101);
 //! assert_eq!(follower.end(), Offset(2));
 //! ```
+#![warn(missing_docs)]
 
 #[doc(hidden)]
 pub mod backpressure;

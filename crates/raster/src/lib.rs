@@ -1,5 +1,7 @@
 //! Draws the SVG files of [`highwater_figure::Film`] as PNG and animated GIF, with resvg.
 //!
+//! This crate is internal to Highwater.
+//!
 //! Text is set in the bundled Pretendard, which covers Korean and English. The crate writes no files.
 
 mod fonts;

@@ -1,6 +1,7 @@
 //! Runs, checks and sweeps scenarios, and reports the results as JSON.
 //!
 //! The `highwater` command and the npm package both call this crate, so their results are equal.
+#![warn(missing_docs)]
 
 mod check;
 #[doc(hidden)]

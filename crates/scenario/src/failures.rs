@@ -14,7 +14,7 @@ macro_rules! files {
             name: $name,
             embedded: cfg_select! {
                 all(feature = "_external-failures", not(feature = "texts")) => { None }
-                _ => { Some(include_str!(concat!("../", env!("SCENARIOS"), "/playground/", $name, ".hw"))) }
+                _ => { Some(include_str!(concat!("../../../scenarios/playground/", $name, ".hw"))) }
             },
         }),*]
     };

@@ -64,7 +64,6 @@ pub(crate) struct ProducerError {
 }
 
 /// Why a consumer retries.
-#[doc(hidden)]
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum FetchError {
     /// The partition has no leader.
@@ -92,7 +91,6 @@ pub struct SceneSnapshot {
     /// Each running consumer with each of its partitions.
     pub(crate) assignments: Vec<(Node, u16)>,
     /// The consumers that can't fetch from one of their partitions.
-    #[doc(hidden)]
     pub fetch_errors: SmallMap<Node, FetchError>,
     /// Where segments begin, by broker and partition, in the topics whose segments have a size.
     pub(crate) segments: SmallMap<(u8, u16), Vec<u32>>,
@@ -101,7 +99,6 @@ pub struct SceneSnapshot {
     /// Whether the producer runs, if it has crashed or uses transactions.
     pub(crate) producer_is_up: Option<bool>,
     pub(crate) producer_error: Option<ProducerError>,
-    #[doc(hidden)]
     pub writes: crate::writes::Writes,
     /// The offsets at which the scene has a cell for every record.
     pub(crate) spans: Vec<Span>,
@@ -149,7 +146,6 @@ pub struct SceneSnapshot {
 
 impl SceneSnapshot {
     /// One partition on the brokers that have it. Consumers still list all their partitions.
-    #[doc(hidden)]
     #[must_use]
     pub fn of_partition(mut self, id: u16) -> SceneSnapshot {
         self.other_partitions = self.scene.partitions.extract_if(.., |it| it.id != id).collect();
@@ -165,7 +161,6 @@ impl SceneSnapshot {
     }
 
     /// The same scene without the consumer groups.
-    #[doc(hidden)]
     #[must_use]
     pub fn without_groups(mut self) -> SceneSnapshot {
         self.scene.group = None;
@@ -173,7 +168,6 @@ impl SceneSnapshot {
     }
 
     /// The same scene with every link between brokers drawn whole.
-    #[doc(hidden)]
     #[must_use]
     pub fn without_broker_cuts(mut self) -> SceneSnapshot {
         self.scene.cuts.retain(|link| !matches!(link, (Node::Broker(_), Node::Broker(_))));

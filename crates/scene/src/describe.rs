@@ -25,7 +25,6 @@ pub struct DescriptionTable {
 
 /// The table that equals the picture.
 #[must_use]
-#[doc(hidden)]
 pub fn scene_table(scene: &Scene, locale: &Locale) -> DescriptionTable {
     let several = 1 < scene.partitions.len();
     let mut labels = vec![Label::Broker];
@@ -225,7 +224,6 @@ pub fn process_notes(broker: &BrokerView, lang: Lang) -> Vec<String> {
 
 /// Links of a broker that are cut.
 #[must_use]
-#[doc(hidden)]
 pub fn cut_links(scene: &Scene, broker: &BrokerView, locale: &Locale) -> Vec<String> {
     let this = Node::Broker(BrokerId(broker.id));
     let others = scene.cuts.iter().filter_map(|(a, b)| match (*a == this, *b == this) {

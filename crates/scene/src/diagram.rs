@@ -59,24 +59,17 @@ pub use crate::sketch::PictureSize;
 use canvas::Canvas;
 use columns::Columns;
 pub use drawing::Drawing;
-#[doc(hidden)]
 pub use flights::PacketLook;
 pub use flights::Route;
 use frame::Frame;
-#[doc(hidden)]
 pub use legend::legend;
-#[doc(hidden)]
 pub use map::has_room_for_logs;
-#[doc(hidden)]
 pub use remarks::Remark;
 pub use subject::Subject;
-#[doc(hidden)]
 pub use subject::{Added, Omitted};
-#[doc(hidden)]
 pub use target::PictureTerm;
 pub use target::{Target, TargetKind};
 pub use text::text_width;
-#[doc(hidden)]
 pub use watermark::Watermark;
 
 /// The style sheet of a diagram. Colours come from custom properties of the page.
@@ -153,7 +146,6 @@ impl<'a> Diagram<'a> {
     }
 
     /// The height that the diagram is laid out for.
-    #[doc(hidden)]
     #[must_use]
     pub fn height(&self) -> i32 {
         self.size.height
@@ -166,7 +158,6 @@ impl<'a> Diagram<'a> {
     }
 
     /// The height below which an interactive diagram has to leave something out, at this width.
-    #[doc(hidden)]
     #[must_use]
     pub fn least_height(&self) -> i32 {
         frame::least_height(self)
@@ -257,14 +248,12 @@ impl<'a> Diagram<'a> {
     }
 
     /// What the heading of an ISR counts besides its size: the minimum, and the members that don't respond.
-    #[doc(hidden)]
     #[must_use]
     pub fn isr_counts(&self, partition: &PartitionView) -> (usize, usize) {
         (headings::minimum(self, partition), headings::stalled(self, partition))
     }
 
     /// The ids that it shows for brokers.
-    #[doc(hidden)]
     #[must_use]
     pub fn node_ids(&self) -> &NodeIds {
         &self.locale.ids

@@ -1,5 +1,7 @@
 //! The picture of a cluster, as values.
 //!
+//! This crate is internal to Highwater.
+//!
 //! 1. [`SceneSnapshot::of`] reads a cluster and says what there is to see: brokers, replicas, records,
 //!    requests in flight and clients. It has no coordinates and no text in any language.
 //! 2. A [`diagram::Diagram`] lays it out for a size, in whole pixels, and makes a tree of simple shapes.
@@ -11,36 +13,28 @@
 
 mod application;
 mod build;
-#[doc(hidden)]
 pub mod consumers;
 mod copies;
 pub mod describe;
 pub mod diagram;
 pub mod draw;
-#[doc(hidden)]
 pub mod exchange;
-#[doc(hidden)]
 pub mod focus;
 pub mod layout;
 pub mod mark;
 pub mod model;
 mod records;
-#[doc(hidden)]
 pub mod sequence;
 mod sizes;
 pub mod sketch;
-#[doc(hidden)]
 pub mod stage;
 pub mod svg;
 mod writes;
 
-#[doc(hidden)]
 pub use application::FetchError;
 pub use application::SceneSnapshot;
-#[doc(hidden)]
 pub use build::find_record;
 pub use build::{View, course};
 pub use mark::Mark;
 pub use model::Scene;
-#[doc(hidden)]
 pub use writes::{WriteState, WriteView, Writes};

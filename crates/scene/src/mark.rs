@@ -9,7 +9,6 @@ use highwater_protocol::node_ids::NodeIds;
 
 /// A place in the picture.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
-#[expect(missing_docs, reason = "the fields are named for what they are")]
 pub enum Mark {
     /// The flag of a log's end.
     Leo { broker: u8, partition: u16 },
@@ -30,7 +29,6 @@ pub enum Mark {
 impl Mark {
     /// Its text form: a word and numbers with hyphens between them.
     #[must_use]
-    #[doc(hidden)]
     pub fn name(self, ids: &NodeIds) -> String {
         let (word, numbers, count) = self.parts(ids);
         let mut text = word.to_owned();
@@ -43,7 +41,6 @@ impl Mark {
 
     /// The mark of this text form; `None` for any other text.
     #[must_use]
-    #[doc(hidden)]
     pub fn named(text: &str, ids: &NodeIds) -> Option<Mark> {
         let mut words = text.split('-');
         let word = words.next()?;

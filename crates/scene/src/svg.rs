@@ -28,7 +28,6 @@ pub const WEAVES: &str = concat!(
 
 /// A whole picture, with `extra` shapes (messages under way) on top.
 #[must_use]
-#[doc(hidden)]
 pub fn document(figure: &Picture, extra: &[Shape], head: PictureHead<'_>, ids: &NodeIds) -> String {
     let mut out = String::new();
     let (w, h) = (figure.width, figure.height);
@@ -61,7 +60,6 @@ pub fn document(figure: &Picture, extra: &[Shape], head: PictureHead<'_>, ids: &
 
 /// One shape as text.
 #[must_use]
-#[doc(hidden)]
 pub fn element(shape: &Shape, ids: &NodeIds) -> String {
     let mut out = String::new();
     one(&mut out, shape, ids);

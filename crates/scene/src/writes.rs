@@ -9,7 +9,6 @@ use highwater_protocol::produce::Acks;
 use crate::model::{BatchState, Scene};
 
 /// What the producer knows about a record.
-#[doc(hidden)]
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum WriteState {
     /// The record is in the producer's buffer, and has no batch yet.
@@ -60,7 +59,6 @@ impl WriteState {
 }
 
 /// A record that the application has given to the producer.
-#[doc(hidden)]
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct WriteView {
     /// The record's id, which is also its place in the order of writing.
@@ -82,7 +80,6 @@ pub struct WriteView {
 }
 
 /// The producer's records that a picture can need.
-#[doc(hidden)]
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub struct Writes {
     /// In the order of writing.

@@ -76,13 +76,10 @@ pub struct Coverage {
     /// How many events they had.
     pub events: u64,
     /// How many of their records the loss check covered.
-    #[doc(hidden)]
     pub losses: LossCoverage,
     /// How many of them had another outcome under other settings.
-    #[doc(hidden)]
     pub differing: usize,
     /// How many of those differences had no cause.
-    #[doc(hidden)]
     pub without_cause: usize,
 }
 

@@ -45,7 +45,6 @@ pub enum Property {
     /// Followers get no more bytes than networks and disks can carry, and no record without its bytes.
     WithinCapacity,
     /// Every committed record reaches the target of a mirror, and a translated offset skips none.
-    #[doc(hidden)]
     Mirrored,
 }
 

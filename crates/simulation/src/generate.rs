@@ -56,10 +56,8 @@ pub enum Faults {
     /// Survivable ones that move the leadership of one partition, in quick succession.
     Failovers,
     /// Stops of every kind and new disks, which take the ISR of one partition below its minimum. Most have ELR.
-    #[doc(hidden)]
     UncleanShutdowns,
     /// Stops and new disks of the voters of a static quorum.
-    #[doc(hidden)]
     ControllerDisks,
 }
 

@@ -1,5 +1,7 @@
 //! Tests the simulator with random clusters and faults.
 //!
+//! This crate is internal to Highwater.
+//!
 //! A seed becomes the text of a scenario. The text is played while the invariants are checked after every
 //! step. Then every fault is repaired, and the cluster has to converge. Some runs are also replayed, worded
 //! and drawn. A text that fails is shrunk to the lines that are needed.
@@ -13,7 +15,6 @@ mod failure;
 mod generate;
 mod invariants;
 mod loss_coverage;
-#[doc(hidden)]
 pub mod meaning;
 mod preconditions;
 mod presentation;
@@ -114,7 +115,6 @@ impl Simulation {
     ///
     /// # Errors
     /// The run, if it fails.
-    #[doc(hidden)]
     pub fn run_text(&mut self, text: &str) -> Result<(), Counterexample> {
         let run = self.play(text)?;
         self.coverage.add(&run);
@@ -138,7 +138,6 @@ impl Simulation {
     }
 
     /// The same while there is time.
-    #[doc(hidden)]
     #[must_use]
     pub fn shrink_while(
         &self,

@@ -1,8 +1,9 @@
-//! Reads the state of a running Kafka cluster, for `highwater snapshot`. It has no stable API.
+//! Reads the state of a running Kafka cluster, for `highwater snapshot`.
+//!
+//! This crate is internal to Highwater.
 //!
 //! It sends only the read requests in `requests.rs`, to the given addresses and to the brokers that those advertise.
 //! It decides nothing about safety: the result is the file of `highwater_kafka_text::snapshot`.
-#![doc(hidden)]
 
 mod address;
 mod cluster;

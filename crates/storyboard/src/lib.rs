@@ -1,7 +1,8 @@
 //! Gives one run, or two runs of a script, their moments, result, cause and remarks.
 //!
+//! This crate is internal to Highwater.
+//!
 //! This crate is internal to Highwater: any of its items can change in any release.
-#![doc(hidden)]
 
 mod alignment;
 pub mod cause;

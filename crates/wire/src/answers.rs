@@ -81,7 +81,6 @@ pub struct Answered {
 }
 
 /// The prefix of a question about the target of a pair.
-#[doc(hidden)]
 pub const ABOUT_TARGET: &str = "target ";
 
 /// The question why an event happened, which the page and the answers ask most.

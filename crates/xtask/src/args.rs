@@ -12,9 +12,8 @@ usage: cargo xtask <task> [options]
                                  FILTER is what cargo test takes, or part of a name or X.test.mjs
       --no-build                 test the page that dist/ holds already
   build [--base-url URL]         build the release page into dist/; URL is where it is published
-  package [options]              npm package, archives and crates into target/artifacts/
+  package [options]              npm package and archives into target/artifacts/
       --no-build                 pack the page that dist/ holds already
-      --verify                   also compile each crate from its package
   cards                          add the pictures for link cards to a dist/ that lacks them
   simulate [--seed N] [--minutes M]
                                  play random clusters and faults; `simulate --help` says more
@@ -46,7 +45,7 @@ pub(crate) enum Job {
     },
     /// For chats and networks, which draw no SVG.
     Cards,
-    Package(PackageOptions),
+    Package(Page),
     Test(TestOptions),
     Tidy,
     /// With the git revision to compare with.
@@ -76,14 +75,6 @@ pub(crate) enum Profile {
     Debug,
     /// What readers get.
     Release,
-}
-
-/// How the release files are made.
-#[derive(Debug, PartialEq, Eq)]
-pub(crate) struct PackageOptions {
-    pub(crate) page: Page,
-    /// Whether each crate is compiled from its package.
-    pub(crate) verify: bool,
 }
 
 /// Which tests run.
@@ -168,15 +159,14 @@ fn build(mut words: impl Iterator<Item = String>) -> Result<Job, String> {
 }
 
 fn package(words: impl Iterator<Item = String>) -> Result<Job, String> {
-    let mut options = PackageOptions { page: Page::Build, verify: false };
+    let mut page = Page::Build;
     for word in words {
         match word.as_str() {
-            "--no-build" => options.page = Page::AsItIs,
-            "--verify" => options.verify = true,
-            other => return Err(format!("`{other}`: package takes --no-build and --verify")),
+            "--no-build" => page = Page::AsItIs,
+            other => return Err(format!("`{other}`: package takes only --no-build")),
         }
     }
-    Ok(Job::Package(options))
+    Ok(Job::Package(page))
 }
 
 fn size(words: impl Iterator<Item = String>) -> Result<Job, String> {
@@ -257,10 +247,7 @@ mod tests {
             assert_eq!(read(line), Ok(Job::Build { base_url: Some("https://a/b".to_owned()) }));
         }
         assert!(complaint("build --base-url").contains("needs a URL"));
-        assert_eq!(
-            read("package --no-build"),
-            Ok(Job::Package(PackageOptions { page: Page::AsItIs, verify: false }))
-        );
+        assert_eq!(read("package --no-build"), Ok(Job::Package(Page::AsItIs)));
         assert_eq!(read("simulate --seed 7"), Ok(Job::Simulate(vec!["--seed".into(), "7".into()])));
         assert_eq!(read("--help"), Ok(Job::Help));
         assert_eq!(

@@ -60,7 +60,7 @@ fn run(task: Job) -> Result<(), Failure> {
         Job::Serve(options) => serve::run(&places, &options),
         Job::Build { base_url } => page::build_for(&places, base_url.as_deref()),
         Job::Cards => page::cards(&places),
-        Job::Package(options) => package::run(&places, &options),
+        Job::Package(site) => package::run(&places, site),
         Job::Test(options) => suites::run(&places, &options),
         Job::BenchEngine(revision) => bench_engine::run(&places, &revision),
         Job::Tidy => tidy::run(&places),

@@ -140,7 +140,6 @@ pub enum WaitsFor {
 
 impl WaitsFor {
     /// Whether the writes are too fast for a leader or its followers.
-    #[doc(hidden)]
     #[must_use]
     pub fn is_overload(self) -> bool {
         matches!(self, WaitsFor::LowerWriteRate | WaitsFor::FasterLeader)

@@ -29,10 +29,8 @@ pub enum Unit {
     Partitions,
     /// 1 if something happened, and 0 if not.
     Boolean,
-    #[doc(hidden)]
     #[serde(rename = "bytes/s")]
     Rate,
-    #[doc(hidden)]
     Keys,
 }
 
@@ -125,7 +123,6 @@ pub fn short_duration(lang: Lang, ms: Millis) -> String {
 }
 
 /// The time of a rebuild or a slowdown. It often stands beside hours, so it has no seconds from five minutes on.
-#[doc(hidden)]
 #[must_use]
 pub fn coarse_duration(lang: Lang, ms: Millis) -> String {
     if ms < COARSE_MS { short_duration(lang, ms) } else { capacity::estimate(lang, ms) }

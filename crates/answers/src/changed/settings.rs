@@ -16,7 +16,6 @@ pub(super) type Played<'a> = (&'a Scenario, &'a Settings);
 
 /// The settings that differ, by Kafka's names.
 #[must_use]
-#[doc(hidden)]
 pub fn differing_settings(
     scenario: &Scenario,
     before: &Settings,

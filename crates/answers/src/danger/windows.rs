@@ -37,7 +37,6 @@ pub fn windows(timeline: &Timeline) -> Windows {
 }
 
 /// As [`windows`]. Before each position, `on_progress` gets how many of how many positions are done.
-#[doc(hidden)]
 pub fn windows_with_progress(
     timeline: &Timeline,
     on_progress: &mut dyn FnMut(usize, usize),

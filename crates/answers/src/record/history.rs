@@ -19,7 +19,6 @@ use super::subject::RecordSubject;
 use crate::changed;
 
 /// Something that a history says about its records.
-#[doc(hidden)]
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum Statement {
     Appended(Append),
@@ -61,7 +60,6 @@ pub enum Statement {
 type Entry = (Statement, Option<When>);
 
 /// What became of a batch or record.
-#[doc(hidden)]
 #[derive(Clone, Debug)]
 pub struct History {
     pub terms: Vec<(Term, Vec<Entry>)>,

@@ -9,7 +9,6 @@ use highwater_protocol::{BrokerId, Offset};
 use super::subject::RecordSubject;
 
 /// A position of a run, and its event if there is one.
-#[doc(hidden)]
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
 pub struct When {
     pub position: usize,
@@ -17,7 +16,6 @@ pub struct When {
 }
 
 /// The records in one broker's log.
-#[doc(hidden)]
 #[derive(Clone, Debug)]
 pub struct ReplicaHistory {
     pub broker: BrokerId,

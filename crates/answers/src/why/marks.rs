@@ -20,7 +20,6 @@ use crate::document::{Answer, Block, ChainStep, Line};
 use crate::moment::Moment;
 
 /// What an answer says about the present state of a replica.
-#[doc(hidden)]
 #[derive(Clone, Copy, Debug)]
 pub enum Present<'a> {
     Title(Title),

@@ -22,19 +22,14 @@ pub enum Error {
     /// This option has an invalid value.
     Option(String),
     /// The option with this name has something else than a size or a rate.
-    #[doc(hidden)]
     Quantity { option: &'static str, found: String, example: &'static str },
     /// A write rate names a topic that the description lacks.
-    #[doc(hidden)]
     UnknownTopic(String),
     /// An option names a node that neither the description nor the quorum has.
-    #[doc(hidden)]
     UnknownNode(u32),
     /// The broker that is to be replaced is a separate controller.
-    #[doc(hidden)]
     ReplacedController(u32),
     /// This is not a time with a zone.
-    #[doc(hidden)]
     Time(String),
 }
 

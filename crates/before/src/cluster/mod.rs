@@ -45,7 +45,6 @@ use highwater_protocol::sorting::SharedSort;
 pub use error::Error;
 pub use options::{Options, Progress};
 pub use report::*;
-#[doc(hidden)]
 pub use wording::absence_text;
 
 use crate::event_kind::EventKind;
@@ -162,7 +161,6 @@ impl Analysis {
     }
 
     /// The facts that the answer rests on.
-    #[doc(hidden)]
     #[must_use]
     pub fn inventory(&self) -> &paste::inventory::Inventory {
         &self.model.inventory

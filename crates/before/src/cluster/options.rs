@@ -36,28 +36,20 @@ pub struct Options {
     /// Excluded faults: `clean-stop`, `crash`, `power-cut`, `isolation` or `empty-disk`.
     pub without: Vec<String>,
     /// A broker that is to get empty disks.
-    #[doc(hidden)]
     pub replace: Option<u32>,
     /// The replication throttle, such as `50MB/s`.
-    #[doc(hidden)]
     pub throttle: Option<String>,
     /// What each broker's network and disks have left for a copy.
-    #[doc(hidden)]
     pub bandwidth: Option<String>,
     /// As typed: `orders=5MB/s,20MB/s`. A rate without a topic is that of all others together.
-    #[doc(hidden)]
     pub write_rates: String,
     /// That of a replaced broker, and of those for which the text has none.
-    #[doc(hidden)]
     pub free_space: Option<String>,
     /// The name of the plan's file, for the command that starts it.
-    #[doc(hidden)]
     pub plan_file: Option<String>,
     /// The time of the check, such as `2027-01-05T09:30:00Z`. This crate has no clock, so a caller must set it for a snapshot.
-    #[doc(hidden)]
     pub now: Option<String>,
     /// Only the headline, the checks and the next action are needed. Recommendations take most of the time, and may be left out.
-    #[doc(hidden)]
     pub is_brief: bool,
 }
 

@@ -14,19 +14,15 @@ pub struct Report {
     /// Whether the check passes in every possibility: of the restart or change if one was given, otherwise of the current state.
     pub passes: bool,
     /// What was checked, the worst first. `passes` is true unless one of these has failed or is not known.
-    #[doc(hidden)]
     #[serde(default)]
     pub checks: Vec<Check>,
     /// The sentences of the headline.
-    #[doc(hidden)]
     #[serde(default)]
     pub sentences: Vec<String>,
     /// The index in `findings` of the finding that the headline is about.
-    #[doc(hidden)]
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub main_finding: Option<usize>,
     /// What to do next.
-    #[doc(hidden)]
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub next: Option<NextAction>,
     /// The generations that were evaluated.
@@ -48,14 +44,12 @@ pub struct Report {
     /// What the simulation assumes.
     pub assumptions: Vec<String>,
     /// The answer to [`Question::Copy`], if the input has sizes.
-    #[doc(hidden)]
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub copy: Option<CopyEstimate>,
 }
 
 impl Report {
     /// The status that colours the verdict, unless every check has passed or was not needed.
-    #[doc(hidden)]
     #[must_use]
     pub fn worst_status(&self) -> Option<CheckStatus> {
         let worst = self.checks.iter().map(|check| check.status).max();
@@ -168,7 +162,6 @@ pub struct Broker {
     /// Its restart and fault findings, as indices into [`Report::findings`].
     pub findings: Vec<usize>,
     /// Its log directories, if the input lists them.
-    #[doc(hidden)]
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub disk: Option<DiskUse>,
 }
@@ -317,7 +310,6 @@ pub struct Recommendation {
     /// The file that the commands read.
     pub plan: Option<PlanFile>,
     /// What its plan copies, if the input has sizes.
-    #[doc(hidden)]
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub copy: Option<CopyEstimate>,
 }
@@ -334,7 +326,6 @@ pub struct PlanFile {
 }
 
 /// What a plan or a replaced broker copies. An absent value is unknown.
-#[doc(hidden)]
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
 #[serde(rename_all = "camelCase")]
 #[non_exhaustive]
@@ -352,7 +343,6 @@ pub struct CopyEstimate {
 }
 
 /// What an operator should do about an answer.
-#[doc(hidden)]
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
 #[serde(rename_all = "camelCase")]
 #[non_exhaustive]
@@ -362,7 +352,6 @@ pub struct NextAction {
 }
 
 /// One check of an answer.
-#[doc(hidden)]
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
 #[serde(rename_all = "camelCase")]
 #[non_exhaustive]
@@ -377,7 +366,6 @@ pub struct Check {
     pub command: Option<String>,
 }
 
-#[doc(hidden)]
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
 pub enum CheckName {
@@ -393,7 +381,6 @@ pub enum CheckName {
 }
 
 /// From best to worst.
-#[doc(hidden)]
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
 pub enum CheckStatus {
@@ -415,7 +402,6 @@ impl CheckStatus {
     }
 }
 
-#[doc(hidden)]
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
 #[serde(rename_all = "camelCase")]
 #[non_exhaustive]

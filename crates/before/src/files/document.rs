@@ -24,7 +24,6 @@ impl Explanation {
     }
 
     /// One article for each cluster, group or set of checkpoints.
-    #[doc(hidden)]
     #[must_use]
     pub fn document(&self, medium: Medium<'_>, lang: Lang) -> Answer {
         let is_healthy =

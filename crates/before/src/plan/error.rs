@@ -70,10 +70,8 @@ pub enum PlanWanted {
     /// An input within the size limit.
     SmallerInput,
     /// 1 as `version`.
-    #[doc(hidden)]
     Version,
     /// One entry of `log_dirs` for each replica.
-    #[doc(hidden)]
     LogDirs,
 }
 

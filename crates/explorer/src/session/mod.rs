@@ -61,7 +61,6 @@ impl SearchSession {
     }
 
     /// As [`SearchRun::run_parallel`].
-    #[doc(hidden)]
     pub fn run_parallel(&mut self, successors: u64, threads: NonZeroUsize) -> Report {
         match self {
             SearchSession::Kafka(run) => run.run_parallel(successors, threads),

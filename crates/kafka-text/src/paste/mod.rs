@@ -5,7 +5,6 @@
 //!
 //! `blocks::read` takes out checkpoints, Docker Compose files and consumer groups, and passes the rest to [`read`].
 
-#[doc(hidden)]
 pub mod blocks;
 mod changes;
 mod commands;
@@ -15,7 +14,6 @@ mod features;
 mod fields;
 mod gaps;
 mod harmless;
-#[doc(hidden)]
 pub mod inventory;
 mod json;
 mod kcat;
@@ -33,7 +31,6 @@ mod snapshot;
 mod snapshot_time;
 mod status_lines;
 mod strimzi;
-#[doc(hidden)]
 pub mod throttles;
 mod tool_messages;
 mod topic_settings;
@@ -44,21 +41,17 @@ use std::collections::BTreeSet;
 use crate::described::{DescribedTopic, DescriptionError, Wanted};
 use crate::snapshot::Source;
 use blocks::{excerpt, quote};
-#[doc(hidden)]
 pub use doubt::Doubt;
 use inventory::ClusterFact;
-#[doc(hidden)]
 pub use inventory::Features;
 
 /// The most partitions of a paste.
 pub const MAX_PARTITIONS: usize = 500_000;
 
 /// The most brokers of a paste.
-#[doc(hidden)]
 pub const MAX_BROKERS: usize = 2_000;
 
 /// The most lines of a paste that are skipped.
-#[doc(hidden)]
 pub const MAX_SKIPPED: usize = 1_000_000;
 
 /// The name of the setting.
@@ -68,11 +61,9 @@ pub const MIN_ISR: &str = "min.insync.replicas";
 pub const UNCLEAN: &str = "unclean.leader.election.enable";
 
 /// The name of the setting.
-#[doc(hidden)]
 pub const VOTERS: &str = "controller.quorum.voters";
 
 /// The name of the setting.
-#[doc(hidden)]
 pub const ROLES: &str = "process.roles";
 
 /// Everything that a paste says.
@@ -90,22 +81,16 @@ pub struct Paste {
     /// The lines that were not read.
     pub skipped: Vec<SkippedLine>,
     /// The running brokers that a snapshot could not connect to.
-    #[doc(hidden)]
     pub unreached: Vec<u32>,
     /// The facts, each with its line.
-    #[doc(hidden)]
     pub inventory: inventory::Inventory,
     /// When the snapshot was taken, if there is one.
-    #[doc(hidden)]
     pub taken_at: Option<String>,
     /// How the logs compare with the snapshot.
-    #[doc(hidden)]
     pub log_ages: blocks::log::Ages,
     /// The lines in `skipped` that were read as the messages of a log.
-    #[doc(hidden)]
     pub log_messages: BTreeSet<usize>,
     /// The names of the logs without content.
-    #[doc(hidden)]
     pub empty_inputs: Vec<String>,
     /// The name of each input, and the number of lines before it. Line numbers run through all of them.
     inputs: Vec<(String, usize)>,
@@ -113,7 +98,6 @@ pub struct Paste {
 
 impl Paste {
     /// The name of the input that has a line, which is empty for pasted text, and the line's number there.
-    #[doc(hidden)]
     #[must_use]
     pub fn locate(&self, line: usize) -> (&str, usize) {
         let input = self.inputs.iter().rfind(|(_, before)| *before < line);
@@ -138,13 +122,10 @@ pub struct PastedTopic {
     /// Confluent's observers, as partition and broker.
     pub observers: BTreeSet<(u32, u32)>,
     /// The names of the settings that are known to be its own, not inherited.
-    #[doc(hidden)]
     pub overrides: BTreeSet<String>,
     /// The names of the settings that are known to be those of the broker that answered. Another node can have its own.
-    #[doc(hidden)]
     pub from_broker: BTreeSet<String>,
     /// Whether its header lists every setting that differs from Kafka's default, also inherited ones.
-    #[doc(hidden)]
     pub lists_inherited: bool,
 }
 

@@ -16,7 +16,6 @@ use crate::Locale;
 use crate::compose::{TextValue, sentence, text};
 
 /// What is said of an event in place of the usual explanation of its kind.
-#[doc(hidden)]
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum Reason {
     /// A write was rejected by `min.insync.replicas`.
@@ -230,7 +229,6 @@ pub(super) fn short_log(
 }
 
 /// Why the broker of a [`Loss`] lacks its records.
-#[doc(hidden)]
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum LossCause {
     Truncated(CutRule),

@@ -124,7 +124,6 @@ impl Teller<'_> {
 }
 
 /// Who lacks the records of a verdict and why, in a few words. `by` is what removed them, if anything did.
-#[doc(hidden)]
 #[must_use]
 pub fn loss_cause(locale: &Locale, ledger: &Ledger, loss: &Loss, by: Option<RemovedBy>) -> String {
     let (LostBy::NeverHad(loser) | LostBy::Removal(loser, _)) = loss.by;

@@ -76,7 +76,6 @@ pub fn write(scenarios: &std::path::Path, folder: &std::path::Path) -> Result<()
 
 /// Writes the files that pages load: one for My cluster, which shows no storyboard, and one for the others.
 #[cfg(feature = "texts")]
-#[doc(hidden)]
 pub fn write_for_pages(
     folder: &std::path::Path,
     language: &str,
@@ -91,7 +90,6 @@ pub fn write_for_pages(
 
 /// A compiled catalogue for the pages other than My cluster. The texts that they never show are empty.
 #[cfg(feature = "texts")]
-#[doc(hidden)]
 #[must_use]
 pub fn without_cluster_texts(language: &str, catalog: &str) -> String {
     without_files(language, catalog, crate::texts::cluster_files())

@@ -1,5 +1,7 @@
 //! The words of each language, held to one table of keys and packed for the programs that say them.
 //!
+//! This crate is internal to Highwater.
+//!
 //! The words are the files beside this crate, `en.txt` and `ko.txt`. They are written for people: with
 //! comments, keys, and values by name. A program gets them [`packed`](pack), a line for each key, its
 //! values as numbers. Packing runs when something is built, never in the page.
@@ -10,7 +12,6 @@
 //! assert_eq!(packed.unwrap(), "대기\n브로커 {0a} 로그를 잘랐습니다.\n");
 //! ```
 
-#[doc(hidden)]
 pub mod catalog;
 #[cfg(feature = "texts")]
 mod texts;

@@ -3,7 +3,6 @@
 use crate::WordMistake;
 
 /// The English help of each word of the scenario language, as JSON.
-#[doc(hidden)]
 pub const REFERENCE_EN: &str = include_str!("../reference/en.json");
 
 /// A catalogue is `en.txt` or `ko.txt`, followed by the file of that name in each of these folders.

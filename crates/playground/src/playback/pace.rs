@@ -23,7 +23,6 @@ const WAIT_MS: u64 = 3_000;
 const IDLE_RATE: u64 = 2_500;
 
 /// Where playback pauses, and how it gets there.
-#[doc(hidden)]
 #[derive(Clone, Copy, Debug)]
 pub enum Pace<'a> {
     /// For a live run: slow motion while a record is in transit, and fast-forward between milestones.

@@ -27,7 +27,6 @@ pub(super) fn arrivals(
 /// Records or a response in transit.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 #[non_exhaustive]
-#[expect(missing_docs, reason = "the fields are named for what they are")]
 pub struct Packet {
     pub id: u32,
     pub from: Node,
@@ -69,7 +68,6 @@ pub fn packets(run: &Timeline, position: usize, micros: u64) -> Vec<Packet> {
 }
 
 /// The same as shapes in a drawing, each with the name of its record.
-#[doc(hidden)]
 #[must_use]
 pub fn packet_shapes(
     run: &Timeline,

@@ -25,7 +25,6 @@ impl Store {
         self.result()?.before().and(self.runs.before())
     }
 
-    #[doc(hidden)]
     #[must_use]
     pub fn before_settings(&self) -> Option<Settings> {
         self.before_run().map(user_settings)

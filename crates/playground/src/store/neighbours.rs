@@ -11,21 +11,18 @@ use crate::pair;
 
 impl Store {
     /// Whether the picture stands still, so that a pause of the page would not be seen.
-    #[doc(hidden)]
     #[must_use]
     pub fn is_idle(&self) -> bool {
         !self.is_playing || self.clock.is_pausing()
     }
 
     /// Whether [`Store::prepare_neighbour`] has something to do.
-    #[doc(hidden)]
     #[must_use]
     pub fn has_unprepared_neighbour(&self) -> bool {
         self.next_neighbour().is_some()
     }
 
     /// Plays one neighbouring position, and keeps it with the visited ones.
-    #[doc(hidden)]
     pub fn prepare_neighbour(&mut self) {
         let Some(choices) = self.next_neighbour() else { return };
         self.visits.note_attempt(choices.settings);

@@ -54,7 +54,6 @@ impl Store {
 
     /// Whether a setting's control belongs with the scenario: its author offers it, or the user has changed it. The
     /// setting of a `contrast` has its own switch.
-    #[doc(hidden)]
     #[must_use]
     pub fn depends_on(&self, setting: Setting) -> bool {
         let scenario = &self.choices.scenario;

@@ -76,7 +76,6 @@ impl Estimate {
     }
 
     /// What all incidents together have lost.
-    #[doc(hidden)]
     #[must_use]
     pub fn loss_text(&self, lang: Lang) -> String {
         match self.lost_bytes {

@@ -28,7 +28,6 @@ impl SceneSnapshot {
     }
 
     /// The same with the records around one more offset.
-    #[doc(hidden)]
     #[must_use]
     pub fn around(cluster: &Cluster, recent: &[&Event], offset: Option<u32>) -> SceneSnapshot {
         let view = View { recent, pan: offset, ..View::default() };
@@ -36,7 +35,6 @@ impl SceneSnapshot {
     }
 
     /// The same for a detailed diagram. It reads the whole logs.
-    #[doc(hidden)]
     #[must_use]
     pub fn detailed(cluster: &Cluster, view: View<'_>) -> SceneSnapshot {
         SceneSnapshot::with(cluster, Scene::build(cluster, view, Extent::Detailed))

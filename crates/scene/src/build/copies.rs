@@ -70,7 +70,6 @@ pub(super) fn remote_storage(cluster: &Cluster, scene: &Scene) -> Option<CopyRow
 
 impl SceneSnapshot {
     /// Adds the other cluster to the snapshot of one cluster of a pair.
-    #[doc(hidden)]
     #[must_use]
     pub fn in_pair(mut self, clusters: &Clusters, shown: Site) -> SceneSnapshot {
         let Some(pair) = clusters.pair() else { return self };

@@ -61,7 +61,6 @@ fn leaves_mark(fact: &Fact) -> bool {
 impl SceneSnapshot {
     /// Completes the snapshot of a cluster with the events that led to it, the newest first. Those from `since` on have
     /// happened after the previous moment.
-    #[doc(hidden)]
     #[must_use]
     pub fn with_past(
         mut self,
@@ -100,7 +99,6 @@ impl SceneSnapshot {
     }
 
     /// Shows another timeout if none is running.
-    #[doc(hidden)]
     #[must_use]
     pub fn or_timeout(mut self, other: impl FnOnce() -> Option<RunningTimeout>) -> SceneSnapshot {
         if self.timeouts.is_empty() {
@@ -110,7 +108,6 @@ impl SceneSnapshot {
     }
 
     /// Adds a row for a script's stop conditions, each with whether it holds.
-    #[doc(hidden)]
     #[must_use]
     pub fn with_stop_conditions(mut self, conditions: Vec<(String, bool)>) -> SceneSnapshot {
         self.panels.extend(panels::of_stop_conditions(conditions));

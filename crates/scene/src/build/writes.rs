@@ -44,7 +44,6 @@ pub(super) fn of(cluster: &Cluster, scene: &Scene) -> Writes {
 
 impl SceneSnapshot {
     /// Adds the record with this label to the producer's lane, even if it is old and in no log.
-    #[doc(hidden)]
     #[must_use]
     pub fn with_write(mut self, cluster: &Cluster, label: &str) -> SceneSnapshot {
         let records = &mut self.writes.records;

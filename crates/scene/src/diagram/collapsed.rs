@@ -12,7 +12,6 @@ use crate::model::MembershipView;
 
 impl Diagram<'_> {
     /// The name of the button that opens or closes the replicas.
-    #[doc(hidden)]
     #[must_use]
     pub fn replicas_label(&self) -> String {
         if self.is_collapsed() {

@@ -21,7 +21,6 @@ impl<'a> Diagram<'a> {
     }
 
     /// Two pictures of a pair have no room for the consumers' cards. The group's row stays.
-    #[doc(hidden)]
     #[must_use]
     pub fn one_of_two(mut self) -> Self {
         if self.copies().iter().any(|it| it.holder != Holder::RemoteStorage) {

@@ -16,10 +16,8 @@ pub struct Drawing {
     /// What can be pressed; empty unless the diagram is interactive.
     pub targets: Vec<Target>,
     /// Whether a detail of [`super::Subject::added`] had no room.
-    #[doc(hidden)]
     pub omits_details: bool,
     /// The area that opens or closes the replicas of a collapsed row.
-    #[doc(hidden)]
     pub replicas_button: Option<Box4>,
     pub(super) frame: Frame,
     pub(super) columns: Columns,
@@ -33,14 +31,12 @@ pub struct Drawing {
 
 impl Drawing {
     /// The language of the labels.
-    #[doc(hidden)]
     #[must_use]
     pub fn lang(&self) -> Lang {
         self.lang
     }
 
     /// The labels that have an entry in the glossary, each at most once.
-    #[doc(hidden)]
     #[must_use]
     pub fn terms(&self) -> &[(PictureTerm, Box4)] {
         &self.terms

@@ -25,7 +25,6 @@ const ARROW: i32 = 12;
 
 impl<'a> Diagram<'a> {
     /// The requests that the picture is about.
-    #[doc(hidden)]
     #[must_use]
     pub fn exchanges(&self) -> &'a [Exchange] {
         self.applications.map_or(&[], |snapshot| &snapshot.exchanges)

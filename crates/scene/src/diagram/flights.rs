@@ -30,7 +30,6 @@ impl Route {
 }
 
 /// What a message in transit looks like.
-#[doc(hidden)]
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum PacketLook {
     /// Records, in the colour of this leader epoch.
@@ -78,7 +77,6 @@ impl Drawing {
     }
 
     /// The same for a record, which leaves and reaches the producer at its place in the lane.
-    #[doc(hidden)]
     #[must_use]
     pub fn route_of(
         &self,
@@ -100,7 +98,6 @@ impl Drawing {
     }
 
     /// A message with its text, after so many thousandths of its route.
-    #[doc(hidden)]
     #[must_use]
     pub fn message(
         &self,

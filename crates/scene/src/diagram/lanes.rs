@@ -82,7 +82,6 @@ pub(super) fn least_height(diagram: &Diagram<'_>, card_width: i32) -> i32 {
 
 impl<'a> Diagram<'a> {
     /// What each consumer has done with the records.
-    #[doc(hidden)]
     #[must_use]
     pub fn work_marks(&self) -> Cow<'a, [WorkMark]> {
         if let Some(snapshot) = self.applications {

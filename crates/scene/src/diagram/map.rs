@@ -18,7 +18,6 @@ pub(super) const COLUMN_MAX: i32 = 64;
 
 /// Whether the logs of so many partitions fit side by side in a picture. Under steady traffic a log needs room for two
 /// records with long names, and its card for buttons.
-#[doc(hidden)]
 #[must_use]
 pub fn has_room_for_logs(partitions: usize, width: i32, has_traffic: bool) -> bool {
     let count = partitions as i32;

@@ -17,28 +17,24 @@ impl<'a> Diagram<'a> {
     }
 
     /// Makes the buttons large enough for a finger. What has no room for that gets no button.
-    #[doc(hidden)]
     #[must_use]
     pub fn for_touch(self) -> Self {
         Diagram { is_touch: true, ..self }
     }
 
     /// Reduces an interactive diagram to the nodes, their records and their buttons. A small card opens its broker's menu.
-    #[doc(hidden)]
     #[must_use]
     pub fn compact(self) -> Self {
         Diagram { is_compact: true, ..self }
     }
 
     /// Draws only the links that are cut, and those of a client that uses another broker than the leader.
-    #[doc(hidden)]
     #[must_use]
     pub fn without_wires(self) -> Self {
         Diagram { has_wires: false, ..self }
     }
 
     /// Draws several partitions as a map if their logs don't fit side by side.
-    #[doc(hidden)]
     #[must_use]
     pub fn with_map(mut self) -> Self {
         let has_traffic = self.subject.has_traffic && self.is_interactive;
@@ -55,35 +51,30 @@ impl<'a> Diagram<'a> {
     }
 
     /// Keeps the record with this name in the picture, and outlines each copy of it.
-    #[doc(hidden)]
     #[must_use]
     pub fn marking(self, marked: Option<&'a str>) -> Self {
         Diagram { marked, ..self }
     }
 
     /// Outlines the cards of these brokers.
-    #[doc(hidden)]
     #[must_use]
     pub fn marking_brokers(self, marked_brokers: BrokerSet) -> Self {
         Diagram { marked_brokers, ..self }
     }
 
     /// Outlines the ISR's label.
-    #[doc(hidden)]
     #[must_use]
     pub fn marking_isr(self, is_isr_marked: bool) -> Self {
         Diagram { is_isr_marked, ..self }
     }
 
     /// Outlines the label of the leader's high watermark.
-    #[doc(hidden)]
     #[must_use]
     pub fn marking_high_watermark(self, is_watermark_marked: bool) -> Self {
         Diagram { is_watermark_marked, ..self }
     }
 
     /// Shows the same offsets in the same columns as the diagram of another run, if both have one width and mark the same record.
-    #[doc(hidden)]
     #[must_use]
     pub fn aligned_with(self, other: Option<&'a SceneSnapshot>) -> Self {
         Diagram { aligned: other, ..self }
@@ -91,7 +82,6 @@ impl<'a> Diagram<'a> {
 
     /// Whether each replica shows its own high watermark or checkpoint, and in an interactive diagram what it has not flushed.
     /// Otherwise, and in every compact diagram, one line shows the leader's high watermark.
-    #[doc(hidden)]
     #[must_use]
     pub fn with_replica_details(self, has_replica_details: bool) -> Self {
         Diagram { has_replica_details, ..self }
@@ -99,7 +89,6 @@ impl<'a> Diagram<'a> {
 
     /// Adds requests, log end offsets and epochs. Nothing is left out of such a diagram, so it can be
     /// larger than its size.
-    #[doc(hidden)]
     #[must_use]
     pub fn detailed(mut self) -> Self {
         self.is_detailed = true;
@@ -126,7 +115,6 @@ impl<'a> Diagram<'a> {
     }
 
     /// Makes the diagram as much higher as the details of [`Subject::added`] need.
-    #[doc(hidden)]
     #[must_use]
     pub fn with_room_for_details(mut self) -> Self {
         while self.added().lines() > 0

@@ -17,7 +17,6 @@ use crate::model::{Fate, LaneView, MembershipView, PartitionView, RoleView};
 const FAR_BEHIND: u32 = 3;
 
 /// A label beside a replica.
-#[doc(hidden)]
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum Remark {
     /// A reassignment has removed it.
@@ -69,7 +68,6 @@ impl Diagram<'_> {
     }
 
     /// The labels of a replica, the most important first.
-    #[doc(hidden)]
     #[must_use]
     pub fn remarks(&self, partition: &PartitionView, lane: &LaneView) -> Vec<Remark> {
         let is_left_empty = self.is_interactive

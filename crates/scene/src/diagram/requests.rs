@@ -144,7 +144,6 @@ impl Request {
 
 impl Drawing {
     /// The requests and responses of a detailed diagram, at a simulated time in µs.
-    #[doc(hidden)]
     #[must_use]
     pub fn requests(&self, micros: u64) -> Vec<Shape> {
         let links = self.targets.iter().filter(|it| matches!(it.kind, TargetKind::Link { .. }));
@@ -175,7 +174,6 @@ impl Drawing {
     }
 
     /// Whether some offsets are folded.
-    #[doc(hidden)]
     #[must_use]
     pub fn has_folds(&self) -> bool {
         self.columns.partitions.iter().any(|column| !column.window.folds.is_empty())

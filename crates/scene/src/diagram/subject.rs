@@ -28,13 +28,10 @@ pub struct Subject {
     /// The members of the consumer group, running or not.
     pub members: BTreeSet<u8>,
     /// What the reader has not been told about yet.
-    #[doc(hidden)]
     pub omitted: Omitted,
     /// What the scenario asks for.
-    #[doc(hidden)]
     pub added: Added,
     /// The rows and marks that show what the run is about.
-    #[doc(hidden)]
     pub focus: Focus,
     /// Whether to leave room for a cut link between brokers.
     pub(super) broker_links: bool,
@@ -135,7 +132,6 @@ impl Subject {
     }
 
     /// Whether a link between two brokers is cut at some time.
-    #[doc(hidden)]
     #[must_use]
     pub fn has_broker_cuts(&self) -> bool {
         self.broker_links

@@ -13,7 +13,6 @@ pub(super) const TARGET: i32 = 24;
 pub(super) const TOUCH_TARGET: i32 = 40;
 
 /// A label that names one of Kafka's terms.
-#[doc(hidden)]
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum PictureTerm {
     Isr,
@@ -36,7 +35,6 @@ pub struct Target {
 
 /// What a target stands for.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-#[expect(missing_docs, reason = "the fields are named for what they are")]
 pub enum TargetKind {
     /// The power button of a broker, a controller of a quorum or a group member.
     Power { node: Node, is_up: bool },
@@ -49,29 +47,22 @@ pub enum TargetKind {
     /// A replica's high watermark.
     HighWatermark(Mark),
     /// Another value of a replica, in a detailed diagram.
-    #[doc(hidden)]
     Detail(Mark),
     /// The heading of the ISR or the ELR, with the mark of one of its members.
-    #[doc(hidden)]
     Region { mark: Mark, is_isr: bool },
     /// The menu of the producer or a consumer.
-    #[doc(hidden)]
     ClientMenu(Node),
     /// A partition's name.
-    #[doc(hidden)]
     Partition(u16),
     /// A partition's column in the map.
-    #[doc(hidden)]
     OpenPartition(u16),
     /// The button that opens or closes the replicas of a collapsed row.
-    #[doc(hidden)]
     Replicas,
 }
 
 impl Target {
     /// An identifier that does not change with the target's state or position.
     #[must_use]
-    #[doc(hidden)]
     pub fn id(&self, ids: &NodeIds) -> String {
         match self.kind {
             TargetKind::Power { node, .. } => format!("power-{}", node.name(ids)),

@@ -14,7 +14,6 @@ pub(super) const TIMEOUT_ROW: i32 = 22;
 
 impl<'a> Diagram<'a> {
     /// The running timeout that expires first.
-    #[doc(hidden)]
     #[must_use]
     pub fn timeout(&self) -> Option<&'a RunningTimeout> {
         let running = self.applications?.timeouts.iter();

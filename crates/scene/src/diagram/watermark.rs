@@ -20,7 +20,6 @@ const HW_LINE: u32 = u32::MAX;
 const HW_LABEL: u32 = u32::MAX - 1;
 
 /// The line through all replicas of a partition.
-#[doc(hidden)]
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Watermark {
     /// The leader serves the records below this offset.
@@ -31,7 +30,6 @@ pub enum Watermark {
 
 impl Diagram<'_> {
     /// The leader's high watermark, or without an acting leader the end of the committed records.
-    #[doc(hidden)]
     #[must_use]
     pub fn watermark(&self, partition: u16) -> Option<Watermark> {
         let leader = self.scene.leader(partition).filter(|lane| lane.role == RoleView::Leader);

@@ -6,7 +6,6 @@ macro_rules! styles {
     ($($style:ident = $name:literal;)*) => {
         /// A name that a shape has for the style sheet.
         #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-        #[expect(missing_docs, reason = "each is the class of its name")]
         pub enum Style {
             /// No name: it is left out.
             None,

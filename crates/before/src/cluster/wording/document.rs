@@ -28,7 +28,6 @@ struct Writer<'a> {
 
 impl Analysis {
     /// What a page shows of this analysis's report, below the picture and the headline.
-    #[doc(hidden)]
     #[must_use]
     pub fn document(&self, report: &Report, page: &Page<'_>, lang: Lang) -> Answer {
         let writer = Writer { report, analysis: Some(self), medium: Medium::Page(page), lang };

@@ -28,7 +28,6 @@ impl<'a> Input<'a> {
     }
 
     /// An input that is loaded as a whole only if it is not a large log.
-    #[doc(hidden)]
     #[must_use]
     pub fn streamed(name: &'a str, source: &'a dyn Source) -> Self {
         Input { name, content: Content::Stream(source) }
