@@ -21,7 +21,7 @@ fn files() -> [(PathBuf, String); 3] {
     [
         (root.join("docs/settings.md"), page()),
         (root.join("docs/rules.md"), rules()),
-        (root.join("web/package/src/settings.ts"), types()),
+        (root.join("web/npm/src/settings.ts"), types()),
     ]
 }
 

@@ -151,7 +151,7 @@ fn every_prefix_of_a_text_has_ranges_within_it() {
 
 #[test]
 fn every_template_plays_as_written() {
-    let files = Vec::from_iter(fs::read_dir("../../web/write/templates").unwrap());
+    let files = Vec::from_iter(fs::read_dir("../../web/pages/write/templates").unwrap());
     assert!(files.len() >= 6);
     for file in files {
         let text = fs::read_to_string(file.unwrap().path()).unwrap();

@@ -24,8 +24,8 @@ fn no_text_has_a_second_term_for_a_thing() {
     let places = [
         "crates/phrase/words",
         "scenarios",
-        "web/story",
-        "web/templates",
+        "web/pages/learn",
+        "web/pages/templates",
         "web/index.html",
         "README.ko.md",
         "docs/ko",

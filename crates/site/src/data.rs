@@ -1,4 +1,4 @@
-//! The catalogs, and `site-data.json`, which has the values of the templates in `web/templates`.
+//! The catalogs, and `site-data.json`, which has the values of the templates in `web/pages/templates`.
 
 use std::error::Error;
 use std::fs;

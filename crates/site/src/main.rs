@@ -1,6 +1,6 @@
 //! Computes the site's data and pictures: `highwater-site [FOLDER]`, by default the folder that trunk is building into.
 //!
-//! `web/build` writes the pages from `data`. `card` is Learn's table of settings, `listing` the library for other
+//! `web/tooling/build` writes the pages from `data`. `card` is Learn's table of settings, `listing` the library for other
 //! programs, and `played` compares recordings of real clusters with the engine.
 //! It plays scenarios but decides nothing about them.
 

@@ -1,4 +1,4 @@
-//! The playground's first failure as a film, which `web/workbench/film.ts` plays until the module arrives.
+//! The playground's first failure as a film, which `web/pages/playground/film.ts` plays until the module arrives.
 //!
 //! It plays the page's own store, so the page can go on from any of its frames.
 

@@ -1,4 +1,4 @@
-//! The search's entries for the library. `web/build/search.ts` adds those for Learn and the manual.
+//! The search's entries for the library. `web/tooling/build/search.ts` adds those for Learn and the manual.
 
 use std::collections::BTreeSet;
 use std::rc::Rc;
@@ -15,7 +15,7 @@ use crate::library::other_pages;
 use crate::listing::{self, Mentions};
 use crate::scenarios::said;
 
-/// In the form of `Entry` in `web/search/entry.ts`.
+/// In the form of `Entry` in `web/pages/search/entry.ts`.
 pub(crate) fn entries(lang: Lang) -> Value {
     let pages = other_pages(lang).map(|(address, [title, summary, keywords])| {
         json!({

@@ -9,7 +9,7 @@ use highwater_scene::diagram::PictureSize;
 
 macro_rules! texts {
     ($lang:literal: $($name:literal),*) => {
-        [$(include_str!(concat!("../../../web/story/", $lang, "/", $name, ".html"))),*]
+        [$(include_str!(concat!("../../../web/pages/learn/", $lang, "/", $name, ".html"))),*]
     };
 }
 

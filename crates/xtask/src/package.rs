@@ -30,7 +30,7 @@ pub(crate) fn run(places: &Places, site: Page) -> Result<(), Failure> {
     }
 
     progress::step("npm package and archives");
-    let script = places.node().join("package/build/main.ts");
+    let script = places.node().join("npm/build/main.ts");
     child::run(programs.command("tsx").arg(script).arg(places.dist()).arg(&output).arg(VERSION))?;
 
     progress::step(&format!("version {VERSION} in {}/", places.relative(&output).display()));

@@ -20,7 +20,7 @@ pub(crate) const NEEDS: &[Need] =
 /// What separates compiler flags in CARGO_ENCODED_RUSTFLAGS.
 const FLAG_SEPARATOR: &str = "\u{1f}";
 
-/// The variable from which `web/build` reads the site's address.
+/// The variable from which `web/tooling/build` reads the site's address.
 const BASE_URL: &str = "HIGHWATER_SITE";
 
 /// Sets up, then builds the release page.
@@ -67,7 +67,7 @@ pub(crate) fn size(places: &Places, page: Page) -> Result<(), Failure> {
     run_tool(places, "size")
 }
 
-/// Runs a script of `web/tools` on the release site in `dist`.
+/// Runs a script of `web/tooling/scripts` on the release site in `dist`.
 pub(crate) fn run_tool(places: &Places, name: &str) -> Result<(), Failure> {
     let ready = setup::ensure(places, &[Need::NodeTools, Need::Browser])?;
     let mut command = tool(places, &ready.programs, name);
@@ -79,7 +79,7 @@ pub(crate) fn run_tool(places: &Places, name: &str) -> Result<(), Failure> {
 
 fn tool(places: &Places, programs: &Programs, name: &str) -> Command {
     let mut command = programs.command("tsx");
-    command.arg(places.node().join(format!("tools/{name}.ts")));
+    command.arg(places.node().join(format!("tooling/scripts/{name}.ts")));
     command
 }
 

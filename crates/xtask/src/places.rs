@@ -54,7 +54,7 @@ impl Places {
 
     /// The end-to-end tests.
     pub(crate) fn end_to_end(&self) -> PathBuf {
-        self.root.join("web/tests-e2e")
+        self.root.join("web/tests/browser")
     }
 
     /// Programs installed by npm.

@@ -1,7 +1,7 @@
 //! `cargo xtask serve`: shows progress, then the playground, then the whole site, all at one address.
 //!
 //! The playground needs neither trunk nor the site generator, which take longer to compile than it does. So it is built
-//! first. `web/serve/main.ts` serves it, and forwards requests to trunk once that listens.
+//! first. `web/tooling/serve/main.ts` serves it, and forwards requests to trunk once that listens.
 
 use std::fs;
 use std::io::Write;
@@ -20,7 +20,7 @@ use crate::{page, progress};
 /// Where the search for a free port begins and how far it goes.
 const PORTS: std::ops::Range<u16> = 8080..8100;
 
-/// The files of `web/src/bin`.
+/// The files of `web/wasm/src/bin`.
 const MODULES: [&str; 5] = ["web", "analysis", "player", "editor", "cluster"];
 
 /// Sets up, then serves the site until it is stopped.
@@ -78,17 +78,17 @@ fn build_preview(places: &Places, programs: &Programs) -> Result<(), Failure> {
     child::run(programs.command("cargo").args(catalogs).arg(folder.join("words")))?;
     let mut bundle = programs.command("tsx");
     child::run(
-        bundle.arg("build/preview.ts").current_dir(places.node()).env("TRUNK_STAGING_DIR", folder),
+        bundle.arg("tooling/build/preview.ts").current_dir(places.node()).env("TRUNK_STAGING_DIR", folder),
     )
 }
 
-/// `web/serve/main.ts`, which ends when this process does.
+/// `web/tooling/serve/main.ts`, which ends when this process does.
 struct Server(Child);
 
 impl Server {
     fn start(places: &Places, programs: &Programs, port: u16) -> Result<Server, Failure> {
         let mut command = programs.command("tsx");
-        command.args(["serve/main.ts", &port.to_string(), &std::process::id().to_string()]);
+        command.args(["tooling/serve/main.ts", &port.to_string(), &std::process::id().to_string()]);
         command.arg(places.preview()).current_dir(places.node()).stdin(Stdio::piped());
         command.spawn().map(Server).map_err(Failure::during("start the server"))
     }

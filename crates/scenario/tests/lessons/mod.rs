@@ -22,7 +22,7 @@ fn assert_holds(run: &Timeline, name: &str) {
 /// The scenario of each of Learn's figures, and the settings that the page gives it.
 fn figures() -> Vec<(Rc<Scenario>, Settings)> {
     let mut figures = Vec::new();
-    let folder = concat!(env!("CARGO_MANIFEST_DIR"), "/../../web/story/en");
+    let folder = concat!(env!("CARGO_MANIFEST_DIR"), "/../../web/pages/learn/en");
     for file in fs::read_dir(folder).unwrap() {
         let page = fs::read_to_string(file.unwrap().path()).unwrap();
         for tag in page.lines().filter(|line| line.contains("render \"figure\"")) {

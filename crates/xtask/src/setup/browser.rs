@@ -1,4 +1,4 @@
-//! Chromium and, on request, Firefox and WebKitGTK. Their fonts are npm packages, listed in `web/tests-e2e/fonts.conf`.
+//! Chromium and, on request, Firefox and WebKitGTK. Their fonts are npm packages, listed in `web/tests/browser/fonts.conf`.
 //!
 //! On Debian and its relatives they are installed by apt-get when this person may do so; anywhere
 //! else it is said what to install. A browser is never downloaded from anywhere but the package
@@ -45,7 +45,7 @@ pub(super) fn ensure(programs: &Programs) -> Result<Browser, Failure> {
     Ok(Browser { chrome })
 }
 
-/// Installs the programs that `web/tests-e2e/engines.mjs` looks for.
+/// Installs the programs that `web/tests/browser/engines.mjs` looks for.
 pub(super) fn ensure_others(programs: &Programs) -> Result<(), Failure> {
     let has = |name| programs.find(name).is_some();
     let mut packages = Vec::new();

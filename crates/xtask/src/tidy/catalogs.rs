@@ -12,8 +12,8 @@ const USERS: [&str; 6] = [
     "crates/cli/",
     "crates/site/",
     "crates/snapshot/",
-    "web/src/cluster",
-    "web/src/bin/exports/check.rs",
+    "web/wasm/src/cluster",
+    "web/wasm/src/bin/exports/check.rs",
 ];
 
 pub(super) fn check(path: &str, code: &str) -> Option<TidyFinding> {

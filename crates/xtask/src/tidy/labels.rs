@@ -6,7 +6,7 @@ use super::TidyFinding;
 const LISTS: &str = "crates/phrase/src/label/";
 
 /// The labels that the figure element takes from the catalog by name.
-const FIGURE_LABELS: &str = "web/figure/labels.ts";
+const FIGURE_LABELS: &str = "web/elements/figure/labels.ts";
 
 /// Every label of the list that no other file names, given all files with their texts.
 pub(super) fn check<'f>(
@@ -56,7 +56,7 @@ mod tests {
         let list = "labels! {\n    /// One.\n    Said;\n    /// Two.\n    Sai;\n}\n";
         let files = [
             ("crates/phrase/src/label/page.rs", list),
-            ("web/src/a.rs", "Label::Said.text(lang)"),
+            ("web/wasm/src/a.rs", "Label::Said.text(lang)"),
             ("crates/phrase/tests/texts/label.rs", "Label::Sai"),
         ];
         let found = check(files.into_iter());

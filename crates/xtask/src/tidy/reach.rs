@@ -41,7 +41,7 @@ pub(super) fn check<'f>(files: impl Iterator<Item = (&'f str, &'f str)>) -> Vec<
 
 /// Whether a file is part of a program, not of its tests.
 fn is_program(path: &str) -> bool {
-    let is_source = path.starts_with("web/src/") || path.contains("/src/");
+    let is_source = path.contains("/src/");
     path.ends_with(".rs") && is_source && !path.ends_with("_test.rs")
 }
 

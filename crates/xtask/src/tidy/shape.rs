@@ -74,24 +74,24 @@ mod tests {
 
     #[test]
     fn a_module_says_what_it_is() {
-        assert_eq!(wrongs("web/src/a.rs", "fn f() {}\n").len(), 1);
-        assert_eq!(wrongs("web/src/a.rs", "//! A.\nfn f() {}\n").len(), 0);
+        assert_eq!(wrongs("web/wasm/src/a.rs", "fn f() {}\n").len(), 1);
+        assert_eq!(wrongs("web/wasm/src/a.rs", "//! A.\nfn f() {}\n").len(), 0);
         assert_eq!(wrongs("crates/engine/tests/a.rs", "fn f() {}\n").len(), 0);
     }
 
     #[test]
     fn a_long_file_is_found_unless_it_is_marked_as_a_table() {
         let long = |head: &str| format!("//! A.\n{head}\n{}", "x\n".repeat(LINES_MAX));
-        assert_eq!(wrongs("web/src/a.rs", &long("")).len(), 1);
-        assert_eq!(wrongs("web/src/a.rs", &long(TABLE_MARK)).len(), 0);
+        assert_eq!(wrongs("web/wasm/src/a.rs", &long("")).len(), 1);
+        assert_eq!(wrongs("web/wasm/src/a.rs", &long(TABLE_MARK)).len(), 0);
         assert_eq!(wrongs("crates/engine/tests/a.rs", &long("")).len(), 0);
         let just_short_enough = format!("//! A.\n{}", "x\n".repeat(LINES_MAX - 1));
-        assert_eq!(wrongs("web/src/a.rs", &just_short_enough).len(), 0);
+        assert_eq!(wrongs("web/wasm/src/a.rs", &just_short_enough).len(), 0);
     }
 
     #[test]
     fn what_is_left_open_or_switched_off_is_found_in_code_only() {
         let text = "//! No todo! here.\nfn f() { todo!() }\n#[ignore = \"slow\"]\n";
-        assert_eq!(wrongs("web/src/a.rs", text), ["`todo!` is left in", "`#[ignore` is left in"]);
+        assert_eq!(wrongs("web/wasm/src/a.rs", text), ["`todo!` is left in", "`#[ignore` is left in"]);
     }
 }

@@ -43,8 +43,8 @@ pub(super) fn check<'f>(files: impl Iterator<Item = (&'f str, &'f str)>) -> Vec<
             );
         }
         match Vec::from_iter(path[package.len() + 1..].trim_end_matches(".rs").split('/'))[..] {
-            _ if package == "web" && code.contains("#[test]") => {
-                add("tests in `web` are not run", "a test in a native crate, or in web/tests-e2e");
+            _ if package == "web/wasm" && code.contains("#[test]") => {
+                add("tests in `web` are not run", "a test in a native crate, or in web/tests/browser");
             }
             ["src", ..] if sets("test = false") && code.contains("#[test]") => {
                 add("its tests are not run", "no `test = false` in Cargo.toml");
@@ -95,7 +95,7 @@ mod tests {
             ("b/tests/second.rs", ""),
             ("b/src/checked.rs", "debug_assert!(true)"),
             ("b/src/random.rs", "proptest! { #[test] fn f(seed in any()) }"),
-            ("web/src/lib.rs", "#[test]"),
+            ("web/wasm/src/lib.rs", "#[test]"),
         ] {
             let findings = check(good.into_iter().chain([bad]));
             assert_eq!(Vec::from_iter(findings.iter().map(|it| &it.path)), [bad.0]);

@@ -158,7 +158,7 @@ mod tests {
     #[test]
     fn other_crates_and_tests_may_name_them() {
         let code = "use std::time::Instant; let x: f64;";
-        for path in ["web/src/x.rs", "crates/xtask/src/x.rs", "crates/engine/tests/x.rs"] {
+        for path in ["web/wasm/src/x.rs", "crates/xtask/src/x.rs", "crates/engine/tests/x.rs"] {
             assert_eq!(check(path, code), []);
         }
     }

@@ -1,0 +1,111 @@
+// Bundles and packs the npm package.
+
+import { execSync } from "node:child_process";
+import { cpSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
+import { dirname, join } from "node:path";
+import { gzipSync } from "node:zlib";
+
+import { build, type Plugin } from "esbuild";
+import ts from "typescript";
+
+import tools from "../../package.json" with { type: "json" };
+import { copyLicenses, repository } from "./folders.ts";
+
+/** The source file of each export. */
+const EXPORTS = { ".": "index", "./elements": "elements", "./remark": "remark", "./markdown-it": "markdown-it", "./assets": "assets" };
+
+const DEPENDENCIES = [
+  "fflate", "github-slugger", "highlight.js", "markdown-it", "markdown-it-cjk-friendly", "markdown-it-footnote", "markdown-it-mark", "mdast-util-from-markdown",
+  "mdast-util-gfm-strikethrough", "mdast-util-gfm-table", "mdast-util-to-markdown", "picscrub", "smol-toml", "xss", "yaml",
+] as const;
+
+const dependencies = Object.fromEntries(DEPENDENCIES.map((name) => [name, `^${tools.devDependencies[name]}`]));
+
+/** A native module that only `highwater markdown` needs. */
+const optionalDependencies = { "@resvg/resvg-js": `^${tools.devDependencies["@resvg/resvg-js"]}` };
+
+const source = (name: string) => join(repository, `web/npm/src/${name}.ts`);
+const types = (name: string) => `./types/npm/src/${name}.d.ts`;
+
+function manifest(version: string): object {
+  const exports = Object.entries(EXPORTS).map(([path, name]) => [path, { types: types(name), default: `./lib/${name}.js` }] as const);
+  return {
+    name: "highwater",
+    version,
+    description: "Interactive figures of Kafka replication: custom elements, Markdown plugins and the simulator.",
+    keywords: ["kafka", "replication", "simulator", "remark-plugin", "markdown-it-plugin"],
+    license: tools.license,
+    type: "module",
+    sideEffects: false,
+    engines: tools.engines,
+    bin: { highwater: "lib/cli.js" },
+    types: types("index"),
+    exports: { ...Object.fromEntries(exports), "./package.json": "./package.json" },
+    dependencies,
+    optionalDependencies,
+  };
+}
+
+/** Provides the modules of src/modules.d.ts from what web/tooling/build/api.ts wrote. */
+export function engine(dist: string): Plugin {
+  const texts = JSON.parse(readFileSync(join(dist, "api/texts.json"), "utf8")) as object;
+  const wasm = gzipSync(readFileSync(join(dist, "analysis_bg.wasm"))).toString("base64");
+  const modules = {
+    "wasm:api": { contents: readFileSync(join(dist, "api/module.js")), loader: "js" },
+    "package:data": { contents: JSON.stringify({ ...texts, wasm }), loader: "json" },
+  } as const;
+  return {
+    name: "engine",
+    setup(bundler) {
+      bundler.onResolve({ filter: /^(wasm:api|package:data)$/ }, ({ path }) => ({ path, namespace: "engine" }));
+      bundler.onLoad({ filter: /./, namespace: "engine" }, ({ path }) => modules[path as keyof typeof modules]);
+    },
+  };
+}
+
+/** `npm run typecheck` checks the sources; this only emits their declarations. */
+function writeTypes(folder: string): void {
+  for (const name of [...Object.values(EXPORTS), "error", "report", "settings", "types"]) {
+    const { outputText, diagnostics = [] } = ts.transpileDeclaration(readFileSync(source(name), "utf8"), { reportDiagnostics: true });
+    if (diagnostics.length > 0) throw new Error(`${source(name)}: ${ts.flattenDiagnosticMessageText(diagnostics[0].messageText, "\n")}`);
+    mkdirSync(dirname(join(folder, types(name))), { recursive: true });
+    writeFileSync(join(folder, types(name)), outputText);
+  }
+  cpSync(join(repository, "web/elements/figure/figure.d.ts"), join(folder, "types/elements/figure/figure.d.ts"));
+}
+
+interface Options {
+  dist: string;
+  /** The contents of the embed archive. */
+  assets: string;
+  /** Where the package is assembled. */
+  folder: string;
+  /** The folder for the tarball. */
+  output: string;
+  version: string;
+}
+
+export async function packNpm({ dist, assets, folder, output, version }: Options): Promise<void> {
+  await build({
+    absWorkingDir: repository,
+    entryPoints: [...Object.values(EXPORTS), "cli"].map(source),
+    outdir: join(folder, "lib"),
+    bundle: true,
+    splitting: true,
+    format: "esm",
+    target: "es2020",
+    external: ["node:*", ...Object.keys({ ...dependencies, ...optionalDependencies })],
+    define: { PACKAGE_VERSION: JSON.stringify(version) },
+    plugins: [engine(dist)],
+    logLevel: "warning",
+  });
+  writeTypes(folder);
+  copyLicenses(folder);
+  cpSync(assets, join(folder, "assets"), { recursive: true });
+  cpSync(join(repository, "crates/raster/fonts"), join(folder, "fonts"), { recursive: true });
+  // The other pages of the manual are not in the package, so links to them become text.
+  const manual = readFileSync(join(repository, "docs/package.md"), "utf8");
+  writeFileSync(join(folder, "README.md"), manual.replace(/\[([^\]]+)\]\(([\w-]+\.md)[^)]*\)/g, "$1 (`docs/$2`)"));
+  writeFileSync(join(folder, "package.json"), `${JSON.stringify(manifest(version), null, 2)}\n`);
+  execSync("npm pack --loglevel=error", { cwd: folder, env: { ...process.env, npm_config_pack_destination: output } });
+}

@@ -1,0 +1,29 @@
+// The library's figures, which the page loads once a note is opened or a text names one of them.
+
+import { libraryReference } from "../../elements/figure/reference.ts";
+import type { Library } from "./note/picker.ts";
+
+async function fetchLibrary(): Promise<Library> {
+  const response = await fetch(new URL(`note-library.json?${BUILD_ID}`, import.meta.url));
+  if (!response.ok) throw new Error(`${response.url}: ${response.status}`);
+  return await response.json() as Library;
+}
+
+export class LibraryLoader {
+  private library?: Library;
+
+  /** `onLoad` is called when `textNamedBy` has a new answer. */
+  constructor(private readonly onLoad: () => void) {}
+
+  async load(): Promise<Library> {
+    return (this.library ??= await fetchLibrary());
+  }
+
+  /** Until the library has loaded, a text that names a figure counts as an incomplete scenario. */
+  textNamedBy(text: string): string | undefined {
+    const name = libraryReference(text)?.name;
+    if (name === undefined) return undefined;
+    if (!this.library) this.load().then(this.onLoad, () => undefined);
+    return this.library && Object.hasOwn(this.library.texts, name) ? this.library.texts[name] : undefined;
+  }
+}

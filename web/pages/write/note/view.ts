@@ -1,0 +1,253 @@
+// Connects a note draft with its images, its preview and the buttons that only a note has.
+
+import type { Report } from "wasm:editor";
+
+import { singleFile } from "../../../publish/export/html.ts";
+import { loadRuntime } from "../../../publish/export/runtime.ts";
+import { button, element } from "../../../elements/figure/dom.ts";
+import { MAX_IMAGE_MEGABYTES } from "../../../publish/note/addresses.ts";
+import type { FigureSource } from "../../../publish/note/library.ts";
+import { type Note, type NoteOptions, renderNote } from "../../../publish/note/render.ts";
+import { NOTE_CSS } from "../../../publish/note/style.ts";
+import { imageExtensions, imageType } from "../../../publish/note/syntax.ts";
+import { download, format, nameAndSize } from "../../../publish/share/text.ts";
+import { loadArchiveBundle } from "../bundles.ts";
+import { type Draft, type Drafts, draftName, NEW_NOTE, type NoteData } from "../drafts.ts";
+import type { Editor } from "../editor.ts";
+import { filePicker } from "../file-picker.ts";
+import type { LanguageService } from "../language.ts";
+import type { SaveStatus } from "../save-status.ts";
+import { sceneAt } from "../scenes.ts";
+import { type CheckedBlock, type Engine, Figures, previewHtml } from "./figures.ts";
+import { fileNameOf, matchFiles, pathsIn, unusedName } from "./image-files.ts";
+import { ImageStore } from "./image-store.ts";
+import { withinBlocks } from "./language.ts";
+import { lang, messages } from "./messages.ts";
+import { type Library, pickFigure } from "./picker.ts";
+import { NotePreview, type Place } from "./preview.ts";
+import { toReport } from "./report.ts";
+
+export interface Page {
+  engine: Engine;
+  editor: Editor;
+  drafts: Drafts;
+  status: SaveStatus;
+  notify: (message: string, ...actions: HTMLElement[]) => void;
+  /** Images were stored, or could not be. */
+  imagesChanged: () => void;
+}
+
+const imageIds = ({ note }: Draft) => Object.values(note?.images ?? {});
+
+export class NoteView {
+  readonly tools: HTMLElement;
+  readonly preview = new NotePreview();
+  readonly language: LanguageService;
+  private readonly figures: Figures;
+  private readonly images = new ImageStore();
+  /** The ids of the images that are in a saved file. */
+  private readonly downloaded = new Set<string>();
+  private readonly breaks = element("input", { type: "checkbox" });
+  private readonly storageWarning = element("p", { class: "banner", role: "alert" });
+  private readonly folderPicker = filePicker((files) => this.page.status.during(this.addImages(files, "folder")), { webkitdirectory: "" });
+  private readonly folderButton = button(messages.addFolder, () => this.folderPicker.click());
+  private readonly saveImagesButton = button(messages.saveImages, () => this.saveImages());
+  /** What the preview shows. */
+  private shown?: { note: Note; checked: CheckedBlock[] };
+
+  constructor(private readonly page: Page, library: Library) {
+    this.language = withinBlocks(page.engine);
+    this.figures = new Figures(page.engine, library.texts);
+    const imagePicker = filePicker((files) => page.status.during(this.addImages(files, "files")), { accept: "image/*" });
+    const toolbar = element(
+      "div",
+      { class: "toolbar" },
+      button(messages.insertFigure, () => pickFigure(library, (name, controls) => this.insertFigure(name, controls)), { "aria-haspopup": "dialog", "data-testid": "insert-figure" }),
+      button(messages.addImages, () => imagePicker.click()),
+      element("label", {}, this.breaks, messages.breaks),
+      this.folderButton,
+      this.saveImagesButton,
+      button(messages.savePictures, () => this.attempt(() => this.saveWithPictures()), { class: "with-pictures", title: messages.savePicturesHint }),
+      button(messages.saveHtml, () => this.attempt(() => this.saveHtml()), { class: "primary", "data-testid": "save-html" }),
+    );
+    this.tools = element("div", { class: "note-tools" }, toolbar, imagePicker, this.folderPicker, this.storageWarning);
+    this.breaks.addEventListener("change", () => this.update({ breaks: this.breaks.checked }));
+    addEventListener("beforeunload", (event) => {
+      if (page.drafts.list().flatMap(imageIds).some((id) => this.images.unstored.has(id) && !this.downloaded.has(id))) event.preventDefault();
+    });
+  }
+
+  get hasUnstoredImages(): boolean {
+    return imageIds(this.page.drafts.current).some((id) => this.images.unstored.has(id));
+  }
+
+  /** Renders the current draft into the preview, and returns its problems. */
+  check(): Report {
+    const { editor } = this.page;
+    const { note, used, missing } = this.render();
+    const checked = this.figures.check(note.blocks);
+    this.shown = { note, checked };
+    this.preview.show({ lang: note.lang, html: note.toHtml(checked.map(previewHtml), true), images: used });
+    this.follow(editor.cursorLine);
+    this.breaks.checked = this.data.breaks;
+    this.folderButton.hidden = missing.length === 0;
+    this.saveImagesButton.hidden = this.namedImages(used).length === 0;
+    void this.storeImages();
+    return toReport(editor.text, note, checked);
+  }
+
+  /** Shows the part of the note that has this line. Within a figure, or just after it, that is the line's scene. */
+  follow(line: number): void {
+    if (!this.shown) return;
+    const { note: { blocks, partLines }, checked } = this.shown;
+    const place: Place = { part: partLines.filter((start) => start <= line).length - 1 };
+    const index = blocks.findIndex((block) => block.line <= line && line <= block.line + block.text.split("\n").length + 1);
+    if (index >= 0) place.figure = { index, scenes: checked[index].sides?.map((side) => sceneAt(side, line - blocks[index].line)) };
+    this.preview.reveal(place);
+  }
+
+  /** Files supply the images that the note lacks. Other images are inserted at the cursor, unless they came with a folder or a note. */
+  addImages(files: File[], origin: "files" | "folder" | "note"): Promise<void> {
+    return this.attempt(async () => {
+      const { drafts, editor, notify } = this.page;
+      const draftId = drafts.current.id;
+      const { used, missing } = this.render();
+      const { matches, ambiguous, others } = matchFiles(missing, files.filter(({ name }) => imageType(name)));
+      // The author may take an image out of its comment later.
+      const commented = matchFiles(pathsIn(editor.text).filter((path) => !(path in this.data.images) && !missing.includes(path)), others);
+      for (const [path, file] of commented.matches) matches.set(path, file);
+      const inserted = (origin === "files" ? commented.others : []).map((file) => {
+        const name = unusedName(file, [...Object.keys(this.data.images), ...missing, ...matches.keys()]);
+        matches.set(name, file);
+        return `![](${name})`;
+      });
+      const sizes = [...[...used.keys()].map((id) => this.images.bytes(id)), ...[...matches.values()].map(({ size }) => size)];
+      if (sizes.reduce((sum, size) => sum + size, 0) > MAX_IMAGE_MEGABYTES * 1e6) return notify(format(messages.imagesTooLarge, { limit: MAX_IMAGE_MEGABYTES }));
+
+      const added: NoteData["images"] = {};
+      for (const [path, file] of matches) added[path] = await this.images.add(new Blob([file], { type: imageType(file.name) }));
+      // The draft refers to an image only once that is stored, so that neither a reload nor another tab misses it.
+      await this.images.synchronize(Object.values(added));
+      if (drafts.current.id !== draftId) return notify(messages.imagesNotAdded);
+      if (inserted.length > 0) editor.insertBlock(inserted.join("\n\n"));
+      this.update({ images: { ...this.data.images, ...added } });
+
+      const refused = origin !== "folder" && files.find(({ name }) => !imageType(name));
+      if (refused) notify(format(messages.notAnImage, { name: refused.name, types: imageExtensions() }));
+      else if (ambiguous.length > 0) notify(format(messages.ambiguousImages, { names: ambiguous.join(", ") }));
+      else if (origin === "folder" && matches.size === 0) notify(messages.noImagesFound);
+    });
+  }
+
+  saveImages(): Promise<void> {
+    return this.attempt(async () => {
+      if (!this.page.drafts.current.note) return;
+      for (const [path, id] of this.namedImages(this.render().used)) {
+        download(this.images.blob(id), fileNameOf(path));
+        this.downloaded.add(id);
+        // Chromium drops downloads beyond ten a second.
+        await new Promise((resolve) => setTimeout(resolve, 200));
+      }
+    });
+  }
+
+  /** Frees the images of a deleted draft that no other draft has. */
+  deleteImages(deleted: Draft): void {
+    const kept = this.page.drafts.list().flatMap(imageIds);
+    // Blocked storage has nothing to free.
+    this.images.delete(imageIds(deleted).filter((id) => !kept.includes(id))).catch(() => undefined);
+  }
+
+  private get data(): NoteData {
+    return this.page.drafts.current.note ?? NEW_NOTE;
+  }
+
+  /** The path and id of each image that the text names, also in a comment. */
+  private namedImages(used: Map<string, string>): [string, string][] {
+    const paths = pathsIn(this.page.editor.text);
+    return Object.entries(this.data.images).filter(([path, id]) => used.has(id) || (paths.includes(path) && this.images.urls.has(id)));
+  }
+
+  private update(change: Partial<NoteData>): void {
+    const { drafts, editor } = this.page;
+    drafts.save(editor.text, { ...this.data, ...change });
+    editor.check();
+  }
+
+  /** `address` gives an image its address. The preview gets ids in place of data URLs, so that typing copies no image. */
+  private render(address: (image: { id: string; url: string; path: string }) => string = ({ id }) => id, cleanDataUrl?: NoteOptions["cleanDataUrl"]) {
+    const used = new Map<string, string>();
+    const missing = new Set<string>();
+    const findImage = (path: string) => {
+      const id = this.data.images[path];
+      const url = this.images.urls.get(id);
+      if (!url) {
+        missing.add(path);
+        throw new Error(messages.missingImage);
+      }
+      used.set(id, url);
+      return { url: address({ id, url, path }), bytes: this.images.bytes(id) };
+    };
+    const note = renderNote(this.page.editor.text, { name: this.data.name || "note", defaultLang: lang, breaks: this.data.breaks, findImage, cleanDataUrl });
+    return { note, used, missing: [...missing] };
+  }
+
+  private async storeImages(): Promise<void> {
+    const { drafts, editor } = this.page;
+    if (await this.images.synchronize(imageIds(drafts.current))) editor.check();
+    this.page.imagesChanged();
+    const warning = this.hasUnstoredImages ? messages.imagesNotStored : "";
+    if (this.storageWarning.textContent !== warning) this.storageWarning.textContent = warning;
+  }
+
+  private insertFigure(name: string, controls: string): void {
+    this.page.editor.insertBlock(this.figures.blockFor(name, controls));
+    this.page.editor.flush();
+  }
+
+  private async attempt(action: () => Promise<void>): Promise<void> {
+    await action().catch((error: unknown) => this.page.notify(format(messages.failed, { reason: String(error) })));
+  }
+
+  /** The figures of a note that can be published. For a note that is marked as unpublished, the author is offered `saveAnyway`. */
+  private async publishable(note: Note, saveAnyway?: () => Promise<void>): Promise<FigureSource[] | undefined> {
+    const { editor, notify } = this.page;
+    const checked = this.figures.check(note.blocks);
+    const error = toReport(editor.text, note, checked).diagnostics.find(({ severity }) => severity === "error");
+    if (error) return void notify(format(messages.fixBeforeSaving, { line: editor.lineAt(error.from), reason: error.message }));
+    if (saveAnyway && note.problems.some(({ kind }) => kind === "draft")) return void notify(messages.confirmDraft, button(messages.saveAnyway, () => this.attempt(saveAnyway)));
+    const figures = [];
+    for (const source of checked.flatMap(({ figure }) => figure ?? [])) figures.push(await this.figures.inLanguage(source, note.lang));
+    return figures;
+  }
+
+  private save(file: Blob, name: string, usedImages: Iterable<string>, message: string): void {
+    download(file, name);
+    for (const id of usedImages) this.downloaded.add(id);
+    this.page.notify(format(message, { file: nameAndSize(name, file) }));
+  }
+
+  private async saveHtml(isConfirmed = false): Promise<void> {
+    const { cleanDataUrls } = await loadArchiveBundle();
+    const { note, used } = this.render(({ url }) => cleanDataUrls(url), cleanDataUrls);
+    const name = `${draftName(this.page.drafts.current)}.html`;
+    const figures = await this.publishable(note, isConfirmed ? undefined : () => this.saveHtml(true));
+    if (!figures) return;
+    this.page.notify(messages.saving);
+    const runtime = await loadRuntime(new URL(".", import.meta.url).href);
+    const body = note.toHtml(figures.map((figure) => this.figures.withPoster(figure)));
+    this.save(new Blob([singleFile({ lang: note.lang, title: note.title, body, css: NOTE_CSS, runtime })], { type: "text/html" }), name, used.keys(), messages.saved);
+  }
+
+  private async saveWithPictures(isConfirmed = false): Promise<void> {
+    const name = draftName(this.page.drafts.current);
+    const { cleanDataUrls, NoteWithPictures, pack, painter } = await loadArchiveBundle();
+    const exported = new NoteWithPictures(name, this.page.engine.Player, painter);
+    const { note, used } = this.render(({ id, path }) => exported.addImage(path, this.images.content(id)), cleanDataUrls);
+    const figures = await this.publishable(note, isConfirmed ? undefined : () => this.saveWithPictures(true));
+    if (!figures) return;
+    this.page.notify(messages.drawing);
+    await exported.addNote(note, figures, lang);
+    this.save(pack(exported.files), `${name}.zip`, used.keys(), messages.savedWithPictures);
+  }
+}

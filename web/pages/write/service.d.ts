@@ -1,0 +1,55 @@
+/** wasm-bindgen's output for `web/wasm/src/bin/exports/editor.rs`. `crates/editor` documents the types. */
+declare module "wasm:editor" {
+  export * from "wasm:player";
+  export { default } from "wasm:player";
+
+  export interface TextRange {
+    from: number;
+    to: number;
+  }
+
+  export interface Problem extends TextRange {
+    severity: "error" | "warning";
+    message: string;
+    side?: string;
+    fix?: string;
+    example?: { key: string; prefix: string };
+  }
+
+  export interface Report {
+    summary: string;
+    diagnostics: Problem[];
+    sides: [line: number, scene: number][][];
+  }
+
+  export interface Completions extends TextRange {
+    required: boolean;
+    options: { label: string; help: string[] }[];
+  }
+
+  export interface AppliedSettings {
+    text: string;
+    isRewritten: boolean;
+    lacksComparison: boolean;
+  }
+
+  /** Sides and scenes count from 0. */
+  export type FigureEdit =
+    | { title: string }
+    | { controls: string }
+    | { caption: { side: number; scene: number; text: string } }
+    | { hide: { side: number; scene: number } };
+
+  export function tokens(text: string): (TextRange & { category: string })[];
+  export function complete(text: string, offset: number): Completions | undefined;
+  export function check(text: string, lang: string, libraryText?: string, settings?: string, controls?: string): Report;
+  export function applySettings(text: string, settings: string, before: string | null, controls: string | null): AppliedSettings | undefined;
+  export function asFigure(text: string): string | undefined;
+  export function editFigure(text: string, libraryText: string | undefined, edit: FigureEdit): string | undefined;
+  export function decode(bytes: Uint8Array): { Ok: string } | { Err: number };
+}
+
+declare module "*.hw" {
+  const text: string;
+  export default text;
+}

@@ -1,0 +1,100 @@
+// Writes search/LANG.json: the library's entries, and those read from the built pages of Learn and the manual.
+
+import { readdirSync } from "node:fs";
+import { basename, join } from "node:path";
+
+import { type HTMLElement, parse } from "node-html-parser";
+
+import type { Entry } from "../../pages/search/entry.ts";
+import type { Lang } from "../../publish/share/subject.ts";
+import { data } from "./data.ts";
+import { address } from "./page.ts";
+import { read, staging, write } from "./site.ts";
+
+const CONTRIBUTOR_PAGES = ["lab", "performance", "vectors"];
+
+const readPage = (path: string) => parse(read(path).toString(), { blockTextElements: { script: false, noscript: false } });
+const textOf = (element: HTMLElement | null | undefined) => element?.textContent.replace(/\s+/g, " ").trim() ?? "";
+
+/** A line for each paragraph, item, row and command. */
+function lines(element: HTMLElement): string[] {
+  if (element.matches("nav, .edit")) return [];
+  if (element.matches("pre")) return element.textContent.split("\n");
+  if (element.matches("tr")) return [element.children.map(textOf).join(" · ")];
+  return element.matches("p, li") ? [textOf(element)] : element.children.flatMap(lines);
+}
+
+/** The sections of Learn or of the misunderstandings. */
+function chapters(page: HTMLElement, address: string): Entry[] {
+  return page.querySelectorAll("main section[id]").filter(({ id }) => id !== "words").map((section) => ({
+    kind: "chapter",
+    address: `${address}#${section.id}`,
+    title: textOf(section.querySelector("h2")),
+    summary: section.querySelectorAll(".keep > *").map(textOf).join(" "),
+    keywords: section.querySelectorAll("dfn").map(textOf).join("\n"),
+    text: lines(section).join("\n"),
+  }));
+}
+
+/** A term's `data-questions` lists questions that its definition answers and no scenario does. */
+function terms(page: HTMLElement, address: string): Entry[] {
+  return page.querySelectorAll("#words dt").map((term) => ({
+    kind: "term",
+    address: `${address}#words`,
+    title: textOf(term),
+    summary: textOf(term.nextElementSibling),
+    keywords: term.getAttribute("data-questions")?.replaceAll(" | ", "\n") ?? "",
+    text: "",
+  }));
+}
+
+function manualSections(address: string, lang: Lang): Entry[] {
+  const article = readPage(address).querySelector("article");
+  const title = textOf(article?.querySelector("h1"));
+  const flags = {
+    ...(article?.getAttribute("lang") !== lang && { isUntranslated: true }),
+    ...(CONTRIBUTOR_PAGES.includes(basename(address, ".html")) && { isForContributors: true }),
+  };
+  const entries: Entry[] = [];
+  for (const child of article?.children ?? []) {
+    const empty = { kind: "manual", summary: "", keywords: "", text: "", ...flags } as const;
+    if (child.matches("h1")) entries.push({ ...empty, address, title });
+    else if (child.matches("h2, h3")) entries.push({ ...empty, address: `${address}#${child.id}`, title: textOf(child), page: title });
+    // The contributors' pages are found by their headings, so that readers don't download their text.
+    else if (!flags.isForContributors) entries[entries.length - 1].text += `${lines(child).join("\n")}\n`;
+  }
+  return entries;
+}
+
+function libraryEntries(learn: HTMLElement, lang: Lang): Entry[] {
+  const elements = learn.querySelectorAll("highwater-figure, #part-2");
+  const firstPart = elements.slice(0, elements.findIndex(({ id }) => id === "part-2"));
+  const introductions = firstPart.map((figure) => `${lang}/${figure.getAttribute("scenario")}.html`);
+  // An unlisted scenario would repeat the result of the one that replaces it.
+  const unlisted = data.scenarios.filter(({ isListed }) => !isListed).map(({ slug }) => `${lang}/${slug}.html`);
+  return data[lang].searchEntries
+    .filter((entry) => !unlisted.includes(entry.address))
+    .map((entry) => (introductions.includes(entry.address) ? { ...entry, isIntroduction: true } : entry));
+}
+
+function entries(lang: Lang): Entry[] {
+  const [learn, manual] = lang === "ko" ? ["learn.html", "docs/ko"] : ["en/learn.html", "docs"];
+  const learnAddress = address("learn", lang);
+  const pages = readdirSync(join(staging, manual)).filter((name) => name.endsWith(".html") && name !== "index.html").sort();
+  return [
+    ...libraryEntries(readPage(learn), lang),
+    ...terms(readPage(learn), learnAddress),
+    ...chapters(readPage(learn), learnAddress),
+    ...chapters(readPage(`${lang}/myths.html`), `${lang}/myths.html`),
+    ...pages.flatMap((name) => manualSections(`${manual}/${name}`, lang)),
+  ];
+}
+
+export function writeSearchEntries(): void {
+  for (const lang of ["en", "ko"] as const) {
+    const all = entries(lang);
+    write(`search/${lang}.json`, JSON.stringify(all));
+    // For the Write page's picker, which the embed archive has too.
+    write(`note-search/${lang}.json`, JSON.stringify(all.filter(({ kind }) => kind === "scenario")));
+  }
+}

@@ -1,5 +1,0 @@
-// Imported by `web/src/texts.rs`.
-
-export const catalogVersion = (): string => CATALOG_VERSION;
-
-export const failureText = (name: string): string => FAILURE_TEXTS[name];
