@@ -12,6 +12,7 @@ use highwater_phrase::Lang::En;
 use highwater_scenario::failures::Failure;
 use highwater_scenario::{Settings, Timeline, library};
 use highwater_storyboard::label::CellLabel;
+use highwater_test_support::{at_least, sample};
 
 const CHANGES: [&str; 8] =
     ["rf=1", "rf=4", "min=1", "min=3", "unclean=on", "acks=1", "min=3&acks=1", "rf=2&unclean=on"];
@@ -86,7 +87,7 @@ fn all_outputs_agree_on_harm_comparability_and_direction() {
     let failures =
         Failure::COMPARED.iter().chain(Failure::OTHERS).map(|failure| failure.scenario());
     let (mut pairs, mut wrong) = (0, Vec::new());
-    for scenario in library.chain(failures).map(Rc::new) {
+    for scenario in sample(library.chain(failures).map(Rc::new)) {
         for change in CHANGES {
             let mut figure = Figure::with_release(Rc::clone(&scenario));
             figure.move_control(Settings::read(change).unwrap(), En);
@@ -100,5 +101,5 @@ fn all_outputs_agree_on_harm_comparability_and_direction() {
         }
     }
     assert!(wrong.is_empty(), "{}", wrong.join("\n"));
-    assert!(pairs > 1_000, "{pairs}");
+    assert!(pairs > at_least(1_000), "{pairs}");
 }

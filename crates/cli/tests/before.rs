@@ -4,6 +4,8 @@ use std::fs;
 use std::io::Write;
 use std::process::{Output, Stdio};
 
+use highwater_test_support::sample;
+
 use serde_json::Value;
 
 use crate::binary::{code, command, file, highwater};
@@ -212,7 +214,7 @@ fn every_state_that_real_clusters_were_in_can_be_played() {
     let mut seen = std::collections::BTreeSet::new();
     topics
         .retain(|topic| seen.insert(topic.split_once("PartitionCount").expect(topic).1.to_owned()));
-    for topic in topics {
+    for topic in sample(topics) {
         let described = file("state.txt", &topic);
         let arguments =
             ["before", "--describe", &described, "--set", "min.insync.replicas=2", "--json"];

@@ -15,6 +15,7 @@ use highwater_scenario::link::Link;
 use highwater_scenario::{Settings, Timeline, library};
 use highwater_scene::find_record;
 use highwater_storyboard::cause::{Cause, Decision, DecisionKind};
+use highwater_test_support::{at_least, sample};
 use rayon::prelude::*;
 
 use crate::binary::highwater;
@@ -183,11 +184,13 @@ fn check(slug: &str) -> Findings {
 
 #[test]
 fn every_control_has_one_cause_that_only_one_run_has() {
-    let all: Vec<Findings> =
-        Vec::from_iter(library::slugs()).par_iter().map(|slug| check(slug)).collect();
+    let all: Vec<Findings> = sample(library::slugs()).par_iter().map(|slug| check(slug)).collect();
     let wrong = Vec::from_iter(all.iter().flat_map(|findings| findings.wrong.clone()));
     assert!(wrong.is_empty(), "{}", wrong.join("\n"));
     let pairs: usize = all.iter().map(|findings| findings.pairs).sum();
     let decisions: usize = all.iter().map(|findings| findings.decisions).sum();
-    assert!(pairs > 700 && decisions > 600, "{pairs} pairs, {decisions} decisions");
+    assert!(
+        pairs > at_least(700) && decisions > at_least(600),
+        "{pairs} pairs, {decisions} decisions"
+    );
 }

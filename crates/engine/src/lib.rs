@@ -55,6 +55,7 @@
 //!     assert_eq!(cluster.verdicts().len(), lost, "acks={}", acks.name());
 //! }
 //! ```
+#![warn(clippy::disallowed_methods, clippy::disallowed_types)]
 #![warn(missing_docs)]
 
 pub mod age;

@@ -12,6 +12,7 @@ use highwater_scenario::model::Scenario;
 use highwater_scenario::settings::Setting;
 use highwater_scenario::{Settings, library};
 use highwater_scene::sketch::PictureSize;
+use highwater_test_support::{at_least, sample};
 
 const POSITIONS: [&str; 15] = [
     "rf=1",
@@ -88,7 +89,7 @@ fn has_cut(take: &Take) -> bool {
 #[test]
 fn no_gain_is_claimed_between_runs_with_different_faults() {
     let (mut different, mut gains, mut wrong) = (0, 0, Vec::new());
-    for slug in library::slugs() {
+    for slug in sample(library::slugs()) {
         for position in POSITIONS {
             let figure = moved(slug, &[position]);
             let Some(comparison @ ComparedTakes { before, now, .. }) = figure.comparison() else {
@@ -110,7 +111,7 @@ fn no_gain_is_claimed_between_runs_with_different_faults() {
         }
     }
     assert_eq!(wrong, []);
-    assert!(different > 50 && gains > 300, "{different} {gains}");
+    assert!(different > at_least(50) && gains > at_least(300), "{different} {gains}");
 }
 
 #[test]

@@ -5,6 +5,7 @@
 //! Column names, tabs, spaces and numbers are Kafka's interface, so that what a reader sees here is
 //! what `kafka-topics.sh` and a log directory would show. This crate never changes a cluster and
 //! never translates: Kafka's tools speak English only.
+#![warn(clippy::disallowed_methods, clippy::disallowed_types)]
 
 pub mod checkpoint;
 pub mod commands;

@@ -28,6 +28,7 @@
 //! assert_eq!(caption::time(Lang::En, 3_250), "3.25 s");
 //! assert_eq!(caption::time(Lang::Ko, 3_250), "3.25초");
 //! ```
+#![warn(clippy::disallowed_methods, clippy::disallowed_types)]
 
 pub mod application;
 mod argument;

@@ -38,6 +38,7 @@
 //! accept_epoch_end(&mut follower, epoch_end(&leader, epoch), Generation::Kip101);
 //! assert_eq!(follower.end(), Offset(2));
 //! ```
+#![warn(clippy::disallowed_methods, clippy::disallowed_types)]
 #![warn(missing_docs)]
 
 #[doc(hidden)]

@@ -5,6 +5,7 @@
 //!
 //! This crate never decides a rule of Kafka: it passes commands to `highwater-engine` and looks at
 //! what came of them. It makes no sentences of its own and draws nothing.
+#![warn(clippy::disallowed_methods, clippy::disallowed_types)]
 #![warn(missing_docs)]
 
 pub mod availability;

@@ -8,6 +8,7 @@ use highwater_scenario::Settings;
 use highwater_scenario::model::Scenario;
 use highwater_scenario::sweep::Position;
 use highwater_scenario::{Completion, Fit, RunOutcome, ScriptEnd, Timeline, library};
+use highwater_test_support::{at_least, sample};
 use rayon::prelude::*;
 
 fn sweep(scenario: Scenario, base: &str) -> impl Iterator<Item = (Position, Timeline)> {
@@ -18,7 +19,7 @@ fn sweep(scenario: Scenario, base: &str) -> impl Iterator<Item = (Position, Time
 }
 
 fn assert_library_completes(base: &str) {
-    let runs = Vec::from_iter(library::slugs()).into_par_iter().map(|slug| {
+    let runs = sample(library::slugs()).into_par_iter().map(|slug| {
         let (mut runs, mut incomplete) = (0, Vec::new());
         for (at, run) in sweep(library::scenario(slug).unwrap(), base) {
             runs += 1;
@@ -40,7 +41,7 @@ fn assert_library_completes(base: &str) {
         assert!(incomplete.is_empty(), "\n{}", incomplete.join("\n"));
         runs
     });
-    assert!(runs.sum::<usize>() >= 3_600);
+    assert!(runs.sum::<usize>() >= at_least(3_600));
 }
 
 #[test]

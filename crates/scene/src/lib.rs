@@ -10,6 +10,7 @@
 //!
 //! Everything is `Eq` and made of integers, so that a page can tell in no time what has changed.
 //! This crate knows no browser and no scenario, and never changes a cluster.
+#![warn(clippy::disallowed_methods, clippy::disallowed_types)]
 
 mod application;
 mod build;

@@ -12,6 +12,7 @@ use highwater_scenario::settings::Setting;
 use highwater_scenario::sweep::Position;
 use highwater_scenario::{Settings, Timeline, library};
 use highwater_simulation::meaning::{self, Report};
+use highwater_test_support::{at_least, sample};
 use rayon::prelude::*;
 
 const ACKS: [Acks; 3] = [Acks::All, Acks::Leader, Acks::None];
@@ -30,17 +31,17 @@ fn offered() -> Vec<Failure> {
 /// Checks every case, and that at least so many statements were found.
 fn assert_true<T: Sync>(
     cases: &[T],
-    at_least: usize,
+    minimum: usize,
     check: impl Fn(&T) -> (String, Report) + Sync + Send,
 ) {
-    let reports: Vec<_> = cases.par_iter().map(check).collect();
+    let reports: Vec<_> = sample(cases).into_par_iter().map(check).collect();
     let failures = reports.iter().flat_map(|(name, it)| {
         it.failures.iter().map(move |it| format!("{} in {name}\n", it.message))
     });
     let failures: String = failures.collect();
     assert!(failures.is_empty(), "{failures}");
     let checked: usize = reports.iter().map(|(_, it)| it.checked).sum();
-    assert!(checked >= at_least, "only {checked} statements were checked");
+    assert!(checked >= at_least(minimum), "only {checked} statements were checked");
 }
 
 #[test]

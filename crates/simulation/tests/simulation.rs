@@ -12,13 +12,14 @@ use highwater_scenario::Settings;
 use highwater_scenario::model::Scenario;
 use highwater_scenario::{Held, ScriptEnd, Timeline};
 use highwater_simulation::{Faults, Property, Simulation, find_historical_bug};
+use highwater_test_support::{runs_all, sample};
 use rayon::prelude::*;
 
 #[test]
 fn fixed_seeds_pass_and_reach_every_command_and_event() {
     let missing_in = |seeds: Range<u64>| {
         let mut simulation = Simulation::default();
-        for seed in seeds {
+        for seed in sample(seeds) {
             if let Err(found) = simulation.run(seed) {
                 panic!("seed {seed} failed:\n{}", simulation.shrink(found));
             }
@@ -36,7 +37,10 @@ fn fixed_seeds_pass_and_reach_every_command_and_event() {
         BTreeSet::from_iter(simulation.coverage.missing())
     };
     let missing = [0..600, 600..1_200].into_par_iter().map(missing_in).reduce_with(|a, b| &a & &b);
-    assert_eq!(missing, Some(BTreeSet::new()), "never reached");
+    // Only all seeds together reach the rare events.
+    if runs_all() {
+        assert_eq!(missing, Some(BTreeSet::new()), "never reached");
+    }
 }
 
 /// The excuses after the leader, as the last member of the ISR, loses power and with it one of two records.

@@ -6,28 +6,28 @@ use std::fs;
 use std::path::{Path, PathBuf};
 use std::process::Command;
 
+use anyhow::{Context, Result, anyhow, bail};
 use serde_json::json;
 
 use crate::child::{self, Programs};
-use crate::failure::Failure;
 use crate::places::Places;
 
 /// The two programs alternate, so that other load slows both.
 const PAIRS: usize = 21;
 const MAX_SLOWDOWN_PERCENT: f64 = 10.0;
 
-pub(crate) fn run(places: &Places, revision: &str) -> Result<(), Failure> {
+pub(crate) fn run(places: &Places, revision: &str) -> Result<()> {
     let programs = Programs::new(places)?;
     let commit = programs
         .answer(
             "git",
             &["rev-parse", "--verify", "--end-of-options", &format!("{revision}^{{commit}}")],
         )
-        .ok_or_else(|| Failure::new(format!("`{revision}` is not a git revision")))?;
+        .ok_or_else(|| anyhow!("`{revision}` is not a git revision"))?;
     let folder = places.target.join("bench-engine");
     let baseline = folder.join(commit.trim());
     let source = baseline.join("source");
-    fs::create_dir_all(&source).map_err(Failure::during("create the baseline's folder"))?;
+    fs::create_dir_all(&source).context("create the baseline's folder")?;
     let archive = baseline.join("source.tar");
     child::run(programs.command("git").args(["archive", commit.trim(), "-o"]).arg(&archive))?;
     child::run(programs.command("tar").arg("-xf").arg(&archive).arg("-C").arg(&source))?;
@@ -47,20 +47,13 @@ pub(crate) fn run(places: &Places, revision: &str) -> Result<(), Failure> {
         "{median:+.1} % in the median of {PAIRS} pairs; quartiles {lower:+.1} % and {upper:+.1} %"
     );
     if median < -MAX_SLOWDOWN_PERCENT {
-        return Err(Failure::new(format!(
-            "the engine is more than {MAX_SLOWDOWN_PERCENT} % slower"
-        )));
+        bail!("the engine is more than {MAX_SLOWDOWN_PERCENT} % slower");
     }
     Ok(())
 }
 
 /// Builds today's benchmark against the engine in `source`, as a package of its own in `folder`.
-fn build(
-    places: &Places,
-    programs: &Programs,
-    source: &Path,
-    folder: &Path,
-) -> Result<PathBuf, Failure> {
+fn build(places: &Places, programs: &Programs, source: &Path, folder: &Path) -> Result<PathBuf> {
     // A JSON string is a valid TOML string.
     let [main, engine, protocol] = [
         places.root.join("crates/engine/benches/once.rs"),
@@ -79,7 +72,7 @@ profile.release = {{ lto = "thin", codegen-units = 4 }}
     );
     fs::create_dir_all(folder)
         .and_then(|()| fs::write(folder.join("Cargo.toml"), manifest))
-        .map_err(Failure::during("write the benchmark's manifest"))?;
+        .context("write the benchmark's manifest")?;
     child::run(
         programs
             .command("cargo")
@@ -89,9 +82,10 @@ profile.release = {{ lto = "thin", codegen-units = 4 }}
     Ok(folder.join(format!("target/release/once{EXE_SUFFIX}")))
 }
 
-fn measure(program: &Path) -> Result<f64, Failure> {
-    let output = Command::new(program).output().map_err(Failure::during("run the benchmark"))?;
-    String::from_utf8_lossy(&output.stdout).trim().parse().map_err(|_| {
-        Failure::new(format!("the benchmark failed: {}", String::from_utf8_lossy(&output.stderr)))
-    })
+fn measure(program: &Path) -> Result<f64> {
+    let output = Command::new(program).output().context("run the benchmark")?;
+    String::from_utf8_lossy(&output.stdout)
+        .trim()
+        .parse()
+        .map_err(|_| anyhow!("the benchmark failed: {}", String::from_utf8_lossy(&output.stderr)))
 }

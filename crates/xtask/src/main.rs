@@ -11,67 +11,69 @@
 mod args;
 mod bench_engine;
 mod child;
-mod failure;
 mod package;
 mod page;
 mod places;
 mod progress;
 mod serve;
 mod setup;
-mod slowest;
 mod suites;
 mod tidy;
 
 use std::process::ExitCode;
 
-use args::Job;
-use failure::Failure;
+use anyhow::Result;
+use args::Args;
 use places::Places;
 use setup::Need;
 
 fn main() -> ExitCode {
-    let task = match args::parse(std::env::args().skip(1)) {
-        Ok(task) => task,
+    let args = match args::parse(std::env::args_os().skip(1)) {
+        Ok(args) => args,
         Err(wrong) => {
             eprintln!("error: {wrong}\n\n{}", args::USAGE);
             return ExitCode::from(2);
         }
     };
-    match run(task) {
+    match run(&args) {
         Ok(()) => ExitCode::SUCCESS,
         Err(failure) => {
-            eprintln!("error: {failure}");
+            eprintln!("error: {failure:#}");
             ExitCode::FAILURE
         }
     }
 }
 
-fn run(task: Job) -> Result<(), Failure> {
-    if task == Job::Help {
-        println!("{}", args::USAGE);
-        return Ok(());
+fn run(args: &Args) -> Result<()> {
+    let places = &Places::find()?;
+    if !args.no_build && ["package", "size"].contains(&&*args.task) {
+        page::build(places, None)?;
     }
-    let places = Places::find()?;
-    match task {
-        Job::Help => unreachable!("answered above, where no workspace is needed"),
-        Job::Setup => setup::ensure(&places, Need::ALL).map(|_| ()),
-        Job::SetupLint => setup::ensure(&places, &[Need::WasmTarget, Need::NodeTools]).map(|_| ()),
-        Job::SetupBrowsers => setup::ensure(&places, &[Need::OtherBrowsers]).map(|_| ()),
-        Job::Serve(options) => serve::run(&places, &options),
-        Job::Build { base_url } => page::build_for(&places, base_url.as_deref()),
-        Job::Cards => page::cards(&places),
-        Job::Package(site) => package::run(&places, site),
-        Job::Test(options) => suites::run(&places, &options),
-        Job::BenchEngine(revision) => bench_engine::run(&places, &revision),
-        Job::Tidy => tidy::run(&places),
-        Job::Size { page } => page::size(&places, page),
-        Job::Lab(words) => run_package(&places, "highwater-lab", &words),
-        Job::Simulate(words) => run_package(&places, "highwater-simulation", &words),
+    match &*args.task {
+        "setup" if args.lint => {
+            setup::ensure(places, &[Need::WasmTarget, Need::NodeTools]).map(drop)
+        }
+        "setup" if args.browsers => setup::ensure(places, &[Need::OtherBrowsers]).map(drop),
+        "setup" => setup::ensure(places, Need::ALL).map(drop),
+        "serve" => serve::run(places, args),
+        "build" => page::build(places, args.base_url.as_deref()),
+        "cards" => page::cards(places),
+        "package" => package::run(places),
+        "test" => suites::run(places, args),
+        "bench-engine" => bench_engine::run(places, &args.words[0]),
+        "tidy" => tidy::run(places),
+        "size" => page::size(places),
+        "lab" => run_package(places, "highwater-lab", &args.words),
+        "simulate" => run_package(places, "highwater-simulation", &args.words),
+        _ => {
+            println!("{}", args::USAGE);
+            Ok(())
+        }
     }
 }
 
 /// Hands over to a package's own program, which is compiled for those who want it only.
-fn run_package(places: &Places, package: &str, words: &[String]) -> Result<(), Failure> {
+fn run_package(places: &Places, package: &str, words: &[String]) -> Result<()> {
     let cargo = ["run", "--quiet", "--locked", "--package", package, "--"];
     child::run(child::Programs::new(places)?.command("cargo").args(cargo).args(words))
 }

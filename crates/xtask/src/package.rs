@@ -4,29 +4,25 @@ use std::fs;
 use std::io;
 use std::path::Path;
 
+use anyhow::{Context, Result, bail};
 use sha2::{Digest, Sha256};
 
-use crate::args::Page;
 use crate::child::{self};
-use crate::failure::Failure;
 use crate::places::Places;
+use crate::progress;
 use crate::setup::{self, Need};
-use crate::{page, progress};
 
 const VERSION: &str = env!("CARGO_PKG_VERSION");
 
 /// Replaces the contents of `target/artifacts`.
-pub(crate) fn run(places: &Places, site: Page) -> Result<(), Failure> {
-    if site == Page::Build {
-        page::build(places)?;
-    }
+pub(crate) fn run(places: &Places) -> Result<()> {
     if !places.dist().join("api").is_dir() {
-        return Err(Failure::new("dist/ is missing or outdated: run this without --no-build"));
+        bail!("dist/ is missing or outdated: run this without --no-build");
     }
     let programs = setup::ensure(places, &[Need::NodeTools])?.programs;
     let output = places.target.join("artifacts");
     if output.exists() {
-        fs::remove_dir_all(&output).map_err(Failure::during("remove the earlier artifacts"))?;
+        fs::remove_dir_all(&output).context("remove the earlier artifacts")?;
     }
 
     progress::step("npm package and archives");
@@ -34,7 +30,7 @@ pub(crate) fn run(places: &Places, site: Page) -> Result<(), Failure> {
     child::run(programs.command("tsx").arg(script).arg(places.dist()).arg(&output).arg(VERSION))?;
 
     progress::step(&format!("version {VERSION} in {}/", places.relative(&output).display()));
-    list_with_checksums(&output).map_err(Failure::during("write SHA256SUMS"))
+    list_with_checksums(&output).context("write SHA256SUMS")
 }
 
 /// Prints the size of each file, and writes a list for `sha256sum --check`.

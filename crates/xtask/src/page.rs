@@ -6,9 +6,9 @@
 use std::env;
 use std::process::Command;
 
-use crate::args::{Page, Profile};
+use anyhow::Result;
+
 use crate::child::{self, Programs};
-use crate::failure::Failure;
 use crate::places::Places;
 use crate::progress;
 use crate::setup::{self, Need};
@@ -23,54 +23,29 @@ const FLAG_SEPARATOR: &str = "\u{1f}";
 /// The variable from which `web/tooling/build` reads the site's address.
 const BASE_URL: &str = "HIGHWATER_SITE";
 
-/// Sets up, then builds the release page.
-pub(crate) fn build(places: &Places) -> Result<(), Failure> {
-    build_for(places, None)
-}
-
-/// The same, with a base URL that takes precedence over the environment's.
-pub(crate) fn build_for(places: &Places, base_url: Option<&str>) -> Result<(), Failure> {
-    let ready = setup::ensure(places, NEEDS)?;
-    run_build(places, &ready.programs, base_url)
-}
-
-/// Builds the release page into `dist`.
-pub(crate) fn build_release(places: &Places, programs: &Programs) -> Result<(), Failure> {
-    run_build(places, programs, None)
-}
-
-fn run_build(places: &Places, programs: &Programs, base_url: Option<&str>) -> Result<(), Failure> {
+/// Builds the release site into `dist`. The base URL takes precedence over the environment's.
+pub(crate) fn build(places: &Places, base_url: Option<&str>) -> Result<()> {
+    let programs = &setup::ensure(places, NEEDS)?.programs;
     let base_url = base_url.map(Into::into).or_else(|| env::var_os(BASE_URL)).unwrap_or_default();
     if !base_url.is_empty() {
         child::run(tool(places, programs, "check-base-url").env(BASE_URL, &base_url))?;
     }
     let dist = places.dist();
-    progress::step(&format!(
-        "release page into {}/ (about 8 minutes on two cores when nothing is compiled yet)",
-        places.relative(&dist).display()
-    ));
-    let mut command = trunk(programs, "build", Profile::Release);
+    progress::step(&format!("the release site into {}/", places.relative(&dist).display()));
+    let mut command = trunk(programs, "build", true);
     child::run(command.env(BASE_URL, base_url).arg("--dist").arg(&dist))
 }
 
 /// Draws the link cards of the site in `dist`.
-pub(crate) fn cards(places: &Places) -> Result<(), Failure> {
+pub(crate) fn cards(places: &Places) -> Result<()> {
     let ready = setup::ensure(places, &[Need::NodeTools])?;
     child::run(tool(places, &ready.programs, "cards").arg(places.dist()))
 }
 
 /// Measures what visits to the release site load; fails when a budget is exceeded.
-pub(crate) fn size(places: &Places, page: Page) -> Result<(), Failure> {
-    if page == Page::Build {
-        build(places)?;
-    }
-    run_tool(places, "size")
-}
-
-/// Runs a script of `web/tooling/scripts` on the release site in `dist`.
-pub(crate) fn run_tool(places: &Places, name: &str) -> Result<(), Failure> {
+pub(crate) fn size(places: &Places) -> Result<()> {
     let ready = setup::ensure(places, &[Need::NodeTools, Need::Browser])?;
-    let mut command = tool(places, &ready.programs, name);
+    let mut command = tool(places, &ready.programs, "size");
     if let Some(browser) = &ready.browser {
         command.env("CHROME", &browser.chrome);
     }
@@ -83,13 +58,13 @@ fn tool(places: &Places, programs: &Programs, name: &str) -> Command {
     command
 }
 
-pub(crate) fn trunk(programs: &Programs, what: &str, profile: Profile) -> Command {
+pub(crate) fn trunk(programs: &Programs, what: &str, is_release: bool) -> Command {
     let mut command = programs.command("trunk");
     command.arg(what);
     // A new release of trunk is none of a build's business, and a backtrace through trunk says
     // nothing about an error in the page.
     command.env("TRUNK_SKIP_VERSION_CHECK", "true").env("RUST_BACKTRACE", "0");
-    if profile == Profile::Release {
+    if is_release {
         command.arg("--release");
         let sysroot = programs.answer("rustc", &["--print", "sysroot"]);
         let (name, flags) = release_flags(|name| env::var(name).ok(), sysroot.as_deref());

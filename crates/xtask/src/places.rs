@@ -6,7 +6,7 @@ use std::env;
 use std::ffi::OsString;
 use std::path::{Path, PathBuf};
 
-use crate::failure::Failure;
+use anyhow::{Context, Result, anyhow};
 
 /// The folders every task works with.
 pub(crate) struct Places {
@@ -20,21 +20,19 @@ pub(crate) struct Places {
 
 impl Places {
     /// Finds them from the environment.
-    pub(crate) fn find() -> Result<Self, Failure> {
+    pub(crate) fn find() -> Result<Self> {
         // `cargo run` names this crate's folder; without it the current folder is as good a start.
         let start = match env::var_os("CARGO_MANIFEST_DIR") {
             Some(folder) => PathBuf::from(folder),
-            None => env::current_dir().map_err(Failure::during("find the current folder"))?,
+            None => env::current_dir().context("find the current folder")?,
         };
         let root = start
             .ancestors()
             .find(|folder| folder.join("Trunk.toml").is_file())
-            .ok_or_else(|| Failure::new("no Trunk.toml here or above: run this in the repository"))?
+            .context("no Trunk.toml here or above: run this in the repository")?
             .to_owned();
         let tools = tools_folder(|name| env::var_os(name).filter(|value| !value.is_empty()))
-            .ok_or_else(|| {
-                Failure::new("set HIGHWATER_TOOLS to a folder for tools: HOME is not set")
-            })?;
+            .ok_or_else(|| anyhow!("set HIGHWATER_TOOLS to a folder for tools: HOME is not set"))?;
         let target = match env::var_os("CARGO_TARGET_DIR") {
             Some(folder) => root.join(folder),
             None => root.join("target"),
@@ -50,11 +48,6 @@ impl Places {
     /// The Node package: esbuild, wasm-opt, the linters and what the browser tests need.
     pub(crate) fn node(&self) -> PathBuf {
         self.root.join("web")
-    }
-
-    /// The end-to-end tests.
-    pub(crate) fn end_to_end(&self) -> PathBuf {
-        self.root.join("web/tests/browser")
     }
 
     /// Programs installed by npm.

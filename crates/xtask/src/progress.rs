@@ -7,7 +7,7 @@ use std::time::{Duration, Instant};
 /// Announces a step: what, why, and roughly how long where that is worth saying.
 pub(crate) fn step(what: &str) -> Started {
     println!("→ {what}");
-    Started::now()
+    Started(Instant::now())
 }
 
 /// A remark under the step that was announced last.
@@ -19,11 +19,6 @@ pub(crate) fn note(text: &str) {
 pub(crate) struct Started(Instant);
 
 impl Started {
-    /// A beginning that is not announced.
-    pub(crate) fn now() -> Self {
-        Self(Instant::now())
-    }
-
     /// How long ago that was, for reading.
     pub(crate) fn elapsed(&self) -> String {
         readable(self.0.elapsed())
@@ -31,7 +26,7 @@ impl Started {
 }
 
 /// A duration for reading: `0.4 s`, `12 s`, `3 min 05 s`.
-pub(crate) fn readable(duration: Duration) -> String {
+fn readable(duration: Duration) -> String {
     let seconds = duration.as_secs();
     match seconds {
         0..10 => format!("{}.{} s", seconds, duration.subsec_millis() / 100),

@@ -8,11 +8,11 @@ use std::io::Write;
 use std::net::{Ipv4Addr, TcpListener};
 use std::process::{Child, Stdio};
 
+use anyhow::{Context, Result, anyhow};
 use serde_json::{Value, json};
 
-use crate::args::{Profile, ServeOptions};
+use crate::args::Args;
 use crate::child::{self, Programs};
-use crate::failure::Failure;
 use crate::places::Places;
 use crate::setup::{self, Need, WASM_TARGET};
 use crate::{page, progress};
@@ -24,15 +24,15 @@ const PORTS: std::ops::Range<u16> = 8080..8100;
 const MODULES: [&str; 5] = ["web", "analysis", "player", "editor", "cluster"];
 
 /// Sets up, then serves the site until it is stopped.
-pub(crate) fn run(places: &Places, options: &ServeOptions) -> Result<(), Failure> {
-    let port = choose_port(options.port)?;
+pub(crate) fn run(places: &Places, args: &Args) -> Result<()> {
+    let port = choose_port(args.port)?;
     let address = format!("http://127.0.0.1:{port}/");
     let programs = setup::ensure(places, &[Need::NodeTools])?.programs;
     let mut server = Server::start(places, &programs, port)?;
     progress::step(&format!("{address} shows the progress; Ctrl-C ends this"));
 
     setup::ensure(places, &[Need::WasmTarget, Need::BindgenCli])?;
-    if options.profile == Profile::Debug {
+    if !args.release {
         server.update(&json!({ "step": "playground" }))?;
         progress::step(
             "the playground (about 3 minutes on two cores when nothing is compiled yet)",
@@ -43,7 +43,7 @@ pub(crate) fn run(places: &Places, options: &ServeOptions) -> Result<(), Failure
                 progress::step(&format!("the playground is ready at {address}"));
             }
             // Trunk builds again when the mistake is fixed.
-            Err(failure) => progress::note(&failure.to_string()),
+            Err(failure) => progress::note(&format!("{failure:#}")),
         }
     }
 
@@ -51,21 +51,21 @@ pub(crate) fn run(places: &Places, options: &ServeOptions) -> Result<(), Failure
     let programs = setup::ensure(places, page::NEEDS)?.programs;
     let trunk_port = TcpListener::bind((Ipv4Addr::LOCALHOST, 0))
         .and_then(|listener| listener.local_addr())
-        .map_err(Failure::during("find a free port for trunk"))?
+        .context("find a free port for trunk")?
         .port();
     server.update(&json!({ "step": "site", "trunkPort": trunk_port }))?;
     progress::step("the other pages (about 2 minutes on two cores when nothing is compiled yet)");
-    let mut command = page::trunk(&programs, "serve", options.profile);
+    let mut command = page::trunk(&programs, "serve", args.release);
     command.args(["--open=false", "--address=127.0.0.1", "--port", &trunk_port.to_string()]);
     command.arg("--disable-address-lookup=true");
     child::become_program(command.arg("--dist").arg(places.served()))
 }
 
 /// Compiles the modules as `web/index.html` tells trunk to, so that trunk reuses them.
-fn build_preview(places: &Places, programs: &Programs) -> Result<(), Failure> {
+fn build_preview(places: &Places, programs: &Programs) -> Result<()> {
     let folder = places.preview();
     if folder.exists() {
-        fs::remove_dir_all(&folder).map_err(Failure::during("remove the earlier preview"))?;
+        fs::remove_dir_all(&folder).context("remove the earlier preview")?;
     }
     let build = ["build", "--package=highwater-web", "--profile=serve", "--target", WASM_TARGET];
     child::run(programs.command("cargo").args(build))?;
@@ -78,7 +78,10 @@ fn build_preview(places: &Places, programs: &Programs) -> Result<(), Failure> {
     child::run(programs.command("cargo").args(catalogs).arg(folder.join("words")))?;
     let mut bundle = programs.command("tsx");
     child::run(
-        bundle.arg("tooling/build/preview.ts").current_dir(places.node()).env("TRUNK_STAGING_DIR", folder),
+        bundle
+            .arg("tooling/build/preview.ts")
+            .current_dir(places.node())
+            .env("TRUNK_STAGING_DIR", folder),
     )
 }
 
@@ -86,28 +89,28 @@ fn build_preview(places: &Places, programs: &Programs) -> Result<(), Failure> {
 struct Server(Child);
 
 impl Server {
-    fn start(places: &Places, programs: &Programs, port: u16) -> Result<Server, Failure> {
+    fn start(places: &Places, programs: &Programs, port: u16) -> Result<Server> {
         let mut command = programs.command("tsx");
         command.args(["tooling/serve/main.ts", &port.to_string(), &std::process::id().to_string()]);
         command.arg(places.preview()).current_dir(places.node()).stdin(Stdio::piped());
-        command.spawn().map(Server).map_err(Failure::during("start the server"))
+        command.spawn().map(Server).context("start the server")
     }
 
     /// Sends some fields of its `State`.
-    fn update(&mut self, state: &Value) -> Result<(), Failure> {
+    fn update(&mut self, state: &Value) -> Result<()> {
         let input = self.0.stdin.as_mut().expect("stdin is piped");
-        writeln!(input, "{state}").map_err(Failure::during("reach the server"))
+        writeln!(input, "{state}").context("reach the server")
     }
 }
 
-fn choose_port(asked: Option<u16>) -> Result<u16, Failure> {
+fn choose_port(asked: Option<u16>) -> Result<u16> {
     let is_free = |port: &u16| TcpListener::bind((Ipv4Addr::LOCALHOST, *port)).is_ok();
     match asked {
         Some(port) if is_free(&port) => Ok(port),
-        Some(port) => Err(Failure::new(format!("port {port} is taken: ask for another one"))),
+        Some(port) => Err(anyhow!("port {port} is taken: ask for another one")),
         None => PORTS.clone().find(is_free).ok_or_else(|| {
             let (first, end) = (PORTS.start, PORTS.end);
-            Failure::new(format!("no free port from {first} up to {end}: choose one by --port"))
+            anyhow!("no free port from {first} up to {end}: choose one by --port")
         }),
     }
 }

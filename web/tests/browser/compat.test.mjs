@@ -7,7 +7,7 @@ import { test } from "node:test";
 
 import { download, written } from "./author.mjs";
 import { DIST, useBrowser } from "./browser.mjs";
-import { keysOf, missing, released, releasedBytes, RELEASES } from "./released.mjs";
+import { keysOf, missing, released, releasedBytes, RELEASES } from "../support/released.mjs";
 
 const { open } = useBrowser();
 

@@ -4,7 +4,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 
 import { DETAILED, useBrowser } from "./browser.mjs";
-import { atLeast } from "./found.mjs";
+import { atLeast } from "../support/found.mjs";
 import * as reader from "./reader.mjs";
 
 const { open } = useBrowser(DETAILED);

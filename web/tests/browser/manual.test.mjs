@@ -11,8 +11,8 @@ import { parse } from "node-html-parser";
 import { publish } from "./author.mjs";
 import { assertAccessible } from "./axe.mjs";
 import { DIST, useBrowser } from "./browser.mjs";
-import { atLeast } from "./found.mjs";
-import { examplesOf, read } from "./manual.mjs";
+import { atLeast } from "../support/found.mjs";
+import { examplesOf, read } from "../support/manual.mjs";
 
 const { open } = useBrowser({ prefix: "/highwater/", defaults: { started: false } });
 

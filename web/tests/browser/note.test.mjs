@@ -11,7 +11,7 @@ import { unzipSync } from "fflate";
 
 import { download, SETUP, WRITE, write, written } from "./author.mjs";
 import { useBrowser } from "./browser.mjs";
-import { embeddedImages, PHOTO_NOTE, PHOTOS } from "./photos.mjs";
+import { embeddedImages, PHOTO_NOTE, PHOTOS } from "../support/photos.mjs";
 
 const [policy] = /^default-src .*/m.exec(readFileSync(new URL("../../../docs/embedding.md", import.meta.url), "utf8"));
 const { open } = useBrowser(WRITE);

@@ -5,7 +5,7 @@ import { readdirSync, readFileSync } from "node:fs";
 import { test } from "node:test";
 
 import { DIST, useBrowser } from "./browser.mjs";
-import { atLeast } from "./found.mjs";
+import { atLeast } from "../support/found.mjs";
 import * as reader from "./reader.mjs";
 
 const [policy] = /^default-src .*/m.exec(readFileSync(new URL("../../../docs/embedding.md", import.meta.url), "utf8"));

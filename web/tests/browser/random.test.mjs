@@ -5,7 +5,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 
 import { useBrowser } from "./browser.mjs";
-import { generator } from "./seeded.mjs";
+import { generator } from "../support/seeded.mjs";
 
 const { open } = useBrowser();
 

@@ -5,7 +5,7 @@ import { test } from "node:test";
 
 import { assertAccessible } from "./axe.mjs";
 import { useBrowser } from "./browser.mjs";
-import { atLeast } from "./found.mjs";
+import { atLeast } from "../support/found.mjs";
 
 const { open } = useBrowser();
 

@@ -5,8 +5,8 @@ import { test } from "node:test";
 
 import { assertAccessible } from "./axe.mjs";
 import { useBrowser } from "./browser.mjs";
-import { atLeast } from "./found.mjs";
-import { nativeJson } from "./native.mjs";
+import { atLeast } from "../support/found.mjs";
+import { nativeJson } from "../support/native.mjs";
 import * as reader from "./reader.mjs";
 
 const { open } = useBrowser({ defaults: { lang: "en", width: 1366, height: 768, held: true } });

@@ -5,7 +5,7 @@ import { test } from "node:test";
 
 import { useBrowser } from "./browser.mjs";
 import * as reader from "./reader.mjs";
-import { generator } from "./seeded.mjs";
+import { generator } from "../support/seeded.mjs";
 
 const { open } = useBrowser({ defaults: { lang: "en", width: 1366, height: 768, held: true } });
 

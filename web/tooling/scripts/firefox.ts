@@ -1,4 +1,4 @@
-// Runs the Firefox part of tests-e2e/engines.test.mjs with a given site and binary.
+// Runs the Firefox part of tests/browser/engines.test.mjs with a given site and binary.
 //
 //   npm --prefix web run firefox -- DIST FIREFOX_BINARY [SCREENSHOT.png]
 

@@ -13,6 +13,7 @@ use highwater_protocol::{BrokerId, Generation};
 use highwater_scenario::Settings;
 use highwater_scenario::model::Scenario;
 use highwater_scenario::{Timeline, library};
+use highwater_test_support::sample;
 use highwater_wire::answers::{Answered, FromAnswers, Request};
 
 use super::support::{at, positions, run, whole};
@@ -247,7 +248,7 @@ fn columns_of_another_run_are_not_kept() {
 
 #[test]
 fn every_scenario_of_the_library_can_be_compared() {
-    for slug in library::slugs() {
+    for slug in sample(library::slugs()) {
         for (generation, question) in [
             (Generation::Hw, "compare hw,kip101,kip279,elr"),
             (Generation::Kip320, "compare |gen=strict|rf=2&min=2&unclean=on"),

@@ -9,6 +9,7 @@ use highwater_protocol::node_ids::NodeIds;
 use highwater_scenario::Settings;
 use highwater_scenario::model::Scenario;
 use highwater_scenario::{Timeline, library};
+use highwater_test_support::sample;
 use rayon::prelude::*;
 
 /// A scenario of the library under a generation.
@@ -31,10 +32,10 @@ pub(crate) fn at(timeline: &Timeline, position: usize) -> Moment<'_> {
 
 /// Calls for every scenario of the library in every generation.
 pub(crate) fn everywhere(look: impl Fn(&str, &Timeline) + Sync) {
-    Vec::from_iter(library::slugs()).into_par_iter().for_each(|slug| {
-        for generation in Generation::ALL {
-            look(&format!("{slug}, {generation}"), &run(slug, generation));
-        }
+    let runs =
+        library::slugs().flat_map(|slug| Generation::ALL.map(|generation| (slug, generation)));
+    sample(runs).into_par_iter().for_each(|(slug, generation)| {
+        look(&format!("{slug}, {generation}"), &run(slug, generation));
     });
 }
 

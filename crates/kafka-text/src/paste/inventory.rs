@@ -295,7 +295,7 @@ impl TopicRecord {
     }
 
     /// The index of a partition, with the line of its latest description in each input.
-    pub fn descriptions(&self, partition: u32) -> impl Iterator<Item = (usize, usize)> {
+    pub fn descriptions(&self, partition: u32) -> impl DoubleEndedIterator<Item = (usize, usize)> {
         self.partitions.get(&partition).into_iter().flatten().filter_map(|entry| {
             let PartitionFact::Replicas { index } = entry.fact else { return None };
             Some((index, entry.line))

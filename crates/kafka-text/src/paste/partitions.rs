@@ -86,10 +86,10 @@ impl Reader {
     ) -> Parsed<bool> {
         let (described, inventory) =
             (&mut self.paste.topics[topic].described, &mut self.paste.inventory);
-        let earlier_lines = Vec::from_iter(
-            inventory.topics[&described.name].descriptions(new.number).map(|(_, line)| line),
-        );
-        let (first, last) = (earlier_lines[0], earlier_lines[earlier_lines.len() - 1]);
+        let lines =
+            || inventory.topics[&described.name].descriptions(new.number).map(|(_, line)| line);
+        let (first, last) =
+            lines().next().zip(lines().next_back()).expect("the partition is known");
         let heading = self.outputs.headings.get(&topic);
         let start = heading.map_or(0, |heading| heading.line).max(self.command_line);
         let is_new_output = last < start && inventory.precedes(last, line);

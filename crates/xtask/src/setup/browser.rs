@@ -10,8 +10,9 @@ use std::io::{self, IsTerminal};
 use std::path::PathBuf;
 use std::process::Command;
 
+use anyhow::{Context, Result, anyhow, bail};
+
 use crate::child::{self, Programs};
-use crate::failure::Failure;
 use crate::progress;
 
 /// Chromium without its user interface. It opens a page in a third of the time.
@@ -26,7 +27,7 @@ pub(crate) struct Browser {
 }
 
 /// Finds the browser, installing it where that is possible.
-pub(super) fn ensure(programs: &Programs) -> Result<Browser, Failure> {
+pub(super) fn ensure(programs: &Programs) -> Result<Browser> {
     let named = named_browser("CHROME")?;
     let find =
         || named.clone().or_else(|| CHROME_NAMES.iter().find_map(|name| programs.find(name)));
@@ -40,13 +41,13 @@ pub(super) fn ensure(programs: &Programs) -> Result<Browser, Failure> {
         progress::note(&format!("going on without {package}"));
     }
     let chrome = find().ok_or_else(|| {
-        Failure::new("the browser tests need Chromium or Chrome: install it, or name it in $CHROME")
+        anyhow!("the browser tests need Chromium or Chrome: install it, or name it in $CHROME")
     })?;
     Ok(Browser { chrome })
 }
 
 /// Installs the programs that `web/tests/browser/engines.mjs` looks for.
-pub(super) fn ensure_others(programs: &Programs) -> Result<(), Failure> {
+pub(super) fn ensure_others(programs: &Programs) -> Result<()> {
     let has = |name| programs.find(name).is_some();
     let mut packages = Vec::new();
     if named_browser("FIREFOX")?.is_none() && !has("firefox") && !has("firefox-esr") {
@@ -65,10 +66,10 @@ pub(super) fn ensure_others(programs: &Programs) -> Result<(), Failure> {
         .or_else(|failure| install_with("webkitgtk-webdriver").or(Err(failure)))
 }
 
-fn named_browser(variable: &str) -> Result<Option<PathBuf>, Failure> {
+fn named_browser(variable: &str) -> Result<Option<PathBuf>> {
     match env::var_os(variable).filter(|value| !value.is_empty()).map(PathBuf::from) {
         Some(path) if !path.is_file() => {
-            Err(Failure::new(format!("${variable} names no file: {}", path.display())))
+            Err(anyhow!("${variable} names no file: {}", path.display()))
         }
         named => Ok(named),
     }
@@ -113,25 +114,25 @@ fn has_package(programs: &Programs, package: &str) -> bool {
     status.is_some_and(|status| status == "install ok installed")
 }
 
-fn apt_install(programs: &Programs, packages: &[&str]) -> Result<(), Failure> {
+fn apt_install(programs: &Programs, packages: &[&str]) -> Result<()> {
     let list = packages.join(" ");
     let by_hand = format!("run: apt-get install {list}");
     if programs.find("apt-get").is_none() {
-        return Err(Failure::new(format!("missing: {list}, and there is no apt-get")));
+        bail!("missing: {list}, and there is no apt-get");
     }
     let is_root = programs.answer("id", &["-u"]).is_some_and(|id| id.trim() == "0");
     if !is_root && programs.find("sudo").is_none() {
-        return Err(Failure::new(format!("as root, {by_hand}")));
+        bail!("as root, {by_hand}");
     }
     progress::step(&format!("{list}: for the browser tests, by apt-get (about a minute)"));
     child::run_quietly(apt_get(programs, is_root).arg("update"))
-        .map_err(Failure::during(format!("as root, {by_hand}")))?;
+        .context(format!("as root, {by_hand}"))?;
     child::run_quietly(
         apt_get(programs, is_root)
             .args(["install", "--yes", "--no-install-recommends"])
             .args(packages),
     )
-    .map_err(Failure::during(format!("as root, {by_hand}")))
+    .context(format!("as root, {by_hand}"))
 }
 
 /// apt-get, as root; sudo asks for a password only where somebody can answer.

@@ -12,8 +12,9 @@ mod rust;
 use std::fs::{self, File};
 use std::path::Path;
 
+use anyhow::{Context, Result};
+
 use crate::child::Programs;
-use crate::failure::Failure;
 use crate::places::Places;
 use crate::progress;
 
@@ -51,7 +52,7 @@ pub(crate) struct Ready {
 }
 
 /// Puts `needs` in place.
-pub(crate) fn ensure(places: &Places, needs: &[Need]) -> Result<Ready, Failure> {
+pub(crate) fn ensure(places: &Places, needs: &[Need]) -> Result<Ready> {
     let programs = Programs::new(places)?;
     // What comes from the network in seconds goes first: a machine that lacks Node or a package
     // manager hears of it before it has compiled for minutes.
@@ -74,7 +75,7 @@ pub(crate) fn ensure(places: &Places, needs: &[Need]) -> Result<Ready, Failure> 
     Ok(Ready { programs, browser })
 }
 
-fn ensure_rust_tools(places: &Places, programs: &Programs, needs: &[Need]) -> Result<(), Failure> {
+fn ensure_rust_tools(places: &Places, programs: &Programs, needs: &[Need]) -> Result<()> {
     let mut wanted = Vec::new();
     if needs.contains(&Need::Trunk) {
         wanted.push(rust::trunk());
@@ -89,7 +90,7 @@ fn ensure_rust_tools(places: &Places, programs: &Programs, needs: &[Need]) -> Re
     // Another clone may have installed them while this one waited for the lock.
     for tool in rust::missing(programs, &wanted) {
         if let Err(failure) = prebuilt::install(places, programs, tool.program, &tool.version) {
-            progress::note(&format!("{}: {failure}; compiling it instead", tool.program));
+            progress::note(&format!("{}: {failure:#}; compiling it instead", tool.program));
         }
     }
     // This also catches a downloaded binary that does not run on this system.
@@ -98,13 +99,13 @@ fn ensure_rust_tools(places: &Places, programs: &Programs, needs: &[Need]) -> Re
 }
 
 /// Keeps two set-ups from working in the same tool folder until the file is dropped.
-fn lock(tools: &Path) -> Result<File, Failure> {
+fn lock(tools: &Path) -> Result<File> {
     let during = || format!("prepare the tool folder {}", tools.display());
-    fs::create_dir_all(tools).map_err(Failure::during(during()))?;
-    let file = File::create(tools.join("set-up.lock")).map_err(Failure::during(during()))?;
+    fs::create_dir_all(tools).context(during())?;
+    let file = File::create(tools.join("set-up.lock")).context(during())?;
     if file.try_lock().is_err() {
         progress::note("another set-up works in the same tool folder: waiting for it");
-        file.lock().map_err(Failure::during(during()))?;
+        file.lock().context(during())?;
     }
     Ok(file)
 }

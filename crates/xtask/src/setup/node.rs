@@ -5,10 +5,10 @@
 use std::fs;
 use std::path::Path;
 
+use anyhow::{Context, Result, bail};
 use serde_json::Value;
 
 use crate::child::{self, Programs};
-use crate::failure::Failure;
 use crate::places::Places;
 use crate::progress;
 
@@ -16,20 +16,20 @@ use crate::progress;
 const NODE_MAJOR_MIN: u32 = 20;
 
 /// Installs what package-lock.json names, when that is not what is there.
-pub(super) fn ensure(places: &Places, programs: &Programs) -> Result<(), Failure> {
+pub(super) fn ensure(places: &Places, programs: &Programs) -> Result<()> {
     let version = programs.answer("node", &["--version"]);
     let enough = version.as_deref().and_then(major).is_some_and(|major| major >= NODE_MAJOR_MIN);
     if !enough || programs.find("npm").is_none() {
         let found = version.map_or("none".to_owned(), |version| version.trim().to_owned());
-        return Err(Failure::new(format!(
+        bail!(
             "building and testing the site need Node.js {NODE_MAJOR_MIN} or newer with npm \
              (found: {found}); get it from nodejs.org or from your package manager"
-        )));
+        );
     }
     let path = places.node().join("package-lock.json");
-    let lock = fs::read_to_string(&path)
-        .map_err(Failure::during(format!("read {}", places.relative(&path).display())))?;
-    let lock = serde_json::from_str(&lock).map_err(Failure::during("read package-lock.json"))?;
+    let lock =
+        fs::read_to_string(&path).context(format!("read {}", places.relative(&path).display()))?;
+    let lock = serde_json::from_str(&lock).context("read package-lock.json")?;
     if is_installed(&lock, &places.node()) {
         return Ok(());
     }

@@ -5,10 +5,10 @@
 use std::path::Path;
 use std::{env, fs};
 
+use anyhow::{Context, Result, anyhow, bail};
 use sha2::{Digest, Sha256};
 
 use crate::child::{self, Programs};
-use crate::failure::Failure;
 use crate::places::Places;
 use crate::progress;
 
@@ -96,30 +96,29 @@ pub(super) fn install(
     programs: &Programs,
     program: &str,
     version: &str,
-) -> Result<(), Failure> {
+) -> Result<()> {
     let host = env::var("HIGHWATER_DOWNLOADS").ok().filter(|host| !host.is_empty());
     let host = host.as_deref().unwrap_or("https://github.com");
     if host == "off" {
-        return Err(Failure::new("downloads are off"));
+        bail!("downloads are off");
     }
     let platform = format!("{}-{}", env::consts::OS, env::consts::ARCH);
-    let archive = pinned(program, version, &platform).ok_or_else(|| {
-        Failure::new(format!("no checksum is pinned for {version} on {platform}"))
-    })?;
+    let archive = pinned(program, version, &platform)
+        .ok_or_else(|| anyhow!("no checksum is pinned for {version} on {platform}"))?;
     progress::step(&format!("{program} {version}: downloading the official binary"));
     archive.install(host, places, programs)
 }
 
 impl Archive<'_> {
-    fn install(&self, host: &str, places: &Places, programs: &Programs) -> Result<(), Failure> {
+    fn install(&self, host: &str, places: &Places, programs: &Programs) -> Result<()> {
         let (scratch, bin) = (places.tools.join("download"), places.tools_bin());
         for folder in [&scratch, &bin] {
-            fs::create_dir_all(folder).map_err(Failure::during(folder.display()))?;
+            fs::create_dir_all(folder).context(folder.display().to_string())?;
         }
         let outcome = self.unpack(host, &scratch, programs).and_then(|()| {
             self.binaries.iter().try_for_each(|name| {
                 fs::rename(scratch.join(&self.folder).join(name), bin.join(name))
-                    .map_err(Failure::during(format!("install {name}")))
+                    .context(format!("install {name}"))
             })
         });
         // Leftovers only cost disk space.
@@ -127,19 +126,16 @@ impl Archive<'_> {
         outcome
     }
 
-    fn unpack(&self, host: &str, scratch: &Path, programs: &Programs) -> Result<(), Failure> {
+    fn unpack(&self, host: &str, scratch: &Path, programs: &Programs) -> Result<()> {
         let url = format!("{}/{}", host.trim_end_matches('/'), self.path);
         let file = scratch.join("archive.tar.gz");
         let mut curl = programs.command("curl");
         curl.args(["--fail", "--location", "--silent", "--show-error"]);
         curl.args(["--connect-timeout", "10", "--max-time", "300", "--url", &url]);
         child::run_quietly(curl.arg("--output").arg(&file))?;
-        let found = sha256(&fs::read(&file).map_err(Failure::during(file.display()))?);
+        let found = sha256(&fs::read(&file).context(file.display().to_string())?);
         if found != self.sha256 {
-            return Err(Failure::new(format!(
-                "{url} has SHA-256 {found}, expected {}",
-                self.sha256
-            )));
+            bail!("{url} has SHA-256 {found}, expected {}", self.sha256);
         }
         child::run_quietly(programs.command("tar").arg("-xzf").arg(&file).arg("-C").arg(scratch))
     }

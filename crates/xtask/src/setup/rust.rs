@@ -8,8 +8,9 @@ use std::path::Path;
 use std::process::Command;
 use std::thread;
 
+use anyhow::{Context, Result, bail};
+
 use crate::child::{self, Programs};
-use crate::failure::Failure;
 use crate::places::Places;
 use crate::progress;
 
@@ -46,11 +47,11 @@ pub(super) fn trunk() -> CargoTool {
 
 /// The command-line half of wasm-bindgen. It refuses modules of any other version, so the version
 /// is read from Cargo.lock and stated nowhere else.
-pub(super) fn bindgen_cli(places: &Places) -> Result<CargoTool, Failure> {
+pub(super) fn bindgen_cli(places: &Places) -> Result<CargoTool> {
     let path = places.root.join("Cargo.lock");
-    let lock = fs::read_to_string(&path).map_err(Failure::during("read Cargo.lock"))?;
-    let version = locked_version(&lock, "wasm-bindgen")
-        .ok_or_else(|| Failure::new("Cargo.lock does not name wasm-bindgen"))?;
+    let lock = fs::read_to_string(&path).context("read Cargo.lock")?;
+    let version =
+        locked_version(&lock, "wasm-bindgen").context("Cargo.lock does not name wasm-bindgen")?;
     Ok(CargoTool {
         package: "wasm-bindgen-cli",
         version: version.to_owned(),
@@ -77,17 +78,17 @@ fn locked_version<'a>(lock: &'a str, package: &str) -> Option<&'a str> {
 }
 
 /// Adds the wasm target to the toolchain when it is not there.
-pub(super) fn ensure_wasm_target(programs: &Programs) -> Result<(), Failure> {
+pub(super) fn ensure_wasm_target(programs: &Programs) -> Result<()> {
     let query = ["--print", "target-libdir", "--target", WASM_TARGET];
     let libraries = programs.answer("rustc", &query);
     if libraries.is_some_and(|folder| Path::new(folder.trim()).is_dir()) {
         return Ok(());
     }
     if programs.find("rustup").is_none() {
-        return Err(Failure::new(format!(
+        bail!(
             "this Rust has no target {WASM_TARGET}, and there is no rustup to add it: \
              install Rust by rustup, or the target by the package manager Rust came from"
-        )));
+        );
     }
     progress::step("wasm target: the standard library for WebAssembly (seconds)");
     child::run(programs.command("rustup").args(["target", "add", WASM_TARGET]))
@@ -108,11 +109,7 @@ fn version_in(answer: &str) -> Option<&str> {
 }
 
 /// Compiles `tools` side by side: each alone leaves one of two cores idle for long stretches.
-pub(super) fn install(
-    places: &Places,
-    programs: &Programs,
-    tools: &[&CargoTool],
-) -> Result<(), Failure> {
+pub(super) fn install(places: &Places, programs: &Programs, tools: &[&CargoTool]) -> Result<()> {
     for tool in tools {
         progress::step(&format!("{} {}: {}", tool.package, tool.version, tool.why));
         progress::note(&format!(
@@ -120,7 +117,7 @@ pub(super) fn install(
             tool.minutes
         ));
     }
-    let outcomes: Vec<Result<(), Failure>> = thread::scope(|scope| {
+    let outcomes: Vec<Result<()>> = thread::scope(|scope| {
         let start = |tool| scope.spawn(move || install_one(places, programs, tool));
         let running: Vec<_> = tools.iter().map(|tool| start(*tool)).collect();
         let join = |thread: thread::ScopedJoinHandle<'_, _>| thread.join().expect("no panic");
@@ -129,7 +126,7 @@ pub(super) fn install(
     outcomes.into_iter().collect()
 }
 
-fn install_one(places: &Places, programs: &Programs, tool: &CargoTool) -> Result<(), Failure> {
+fn install_one(places: &Places, programs: &Programs, tool: &CargoTool) -> Result<()> {
     // Apart for each tool, since cargo locks it; kept when interrupted, so the next run goes on.
     let build = places.tools.join("build").join(tool.package);
     let mut command = programs.command("cargo");
@@ -142,7 +139,7 @@ fn install_one(places: &Places, programs: &Programs, tool: &CargoTool) -> Result
         .arg(&places.tools);
     compile_quickly(&mut command);
     command.env("CARGO_TARGET_DIR", &build);
-    child::run_compilation(tool.package, &mut command)?;
+    child::run(&mut command)?;
     // What is left over is only disk space: not worth failing for.
     fs::remove_dir_all(&build).ok();
     Ok(())
@@ -155,7 +152,6 @@ fn compile_quickly(command: &mut Command) {
         .env("CARGO_PROFILE_RELEASE_LTO", "off")
         .env("CARGO_PROFILE_RELEASE_CODEGEN_UNITS", "16")
         .env("CARGO_PROFILE_RELEASE_DEBUG", "false")
-        .env("CARGO_TERM_COLOR", "never")
         .env_remove("CARGO_BUILD_TARGET")
         .env_remove("RUSTFLAGS");
 }

@@ -9,11 +9,11 @@ use std::collections::BTreeMap;
 use std::fs;
 use std::path::Path;
 
+use anyhow::{Context, Result};
 use serde_json::Value;
 
 use super::TidyFinding;
 use crate::child::Programs;
-use crate::failure::Failure;
 use table::LAYERS;
 
 /// Crates that belong to the browser or to chance. Each also stands for those named after it, as
@@ -27,11 +27,11 @@ const NETWORK: &str = "highwater-snapshot";
 const NOT_BELOW_WEB: &[&str] = &["highwater-web", "xtask"];
 
 /// Checks the dependencies of every crate of the workspace.
-pub(super) fn check(programs: &Programs, root: &Path) -> Result<Vec<TidyFinding>, Failure> {
+pub(super) fn check(programs: &Programs, root: &Path) -> Result<Vec<TidyFinding>> {
     let text = programs
         .answer("cargo", &["metadata", "--format-version", "1"])
-        .ok_or_else(|| Failure::new("cargo metadata failed: run it to see why"))?;
-    let metadata = serde_json::from_str(&text).map_err(Failure::during("read cargo metadata"))?;
+        .context("cargo metadata failed: run it to see why")?;
+    let metadata = serde_json::from_str(&text).context("read cargo metadata")?;
     let read = |path: &str| fs::read_to_string(root.join(path)).unwrap_or_default();
     Ok(Workspace::read(&metadata).findings(read))
 }

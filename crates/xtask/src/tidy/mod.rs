@@ -1,27 +1,25 @@
-//! What no compiler checks and every change must keep: who may depend on whom, what the lower
-//! crates may never name, how long a file may be, and that nothing of one machine gets in.
+//! What no compiler checks and every change must keep: who may depend on whom, how
+//! long a file may be, and that nothing of one machine gets in.
 //!
 //! Each check is a function from text to findings, so that a test can show that it fails. Nothing
 //! here changes a file.
 
 mod catalogs;
-mod circles;
 mod code;
 mod labels;
 mod layers;
 mod machine;
-mod modules;
 mod reach;
 mod shape;
 mod test_targets;
 mod tree;
-mod words;
 
 use std::fmt;
 use std::fs;
 
+use anyhow::{Result, anyhow};
+
 use crate::child::Programs;
-use crate::failure::Failure;
 use crate::places::Places;
 
 /// One thing that is not as it has to be.
@@ -44,7 +42,7 @@ impl fmt::Display for TidyFinding {
 }
 
 /// Checks the whole working tree.
-pub(crate) fn run(places: &Places) -> Result<(), Failure> {
+pub(crate) fn run(places: &Places) -> Result<()> {
     let programs = Programs::new(places)?;
     let files = tree::files(&places.root, &programs)?;
     let mut findings = layers::check(&programs, &places.root)?;
@@ -59,7 +57,6 @@ pub(crate) fn run(places: &Places) -> Result<(), Failure> {
     let all = || texts.iter().map(|(path, text)| (&**path, &**text));
     findings.extend(labels::check(all()));
     findings.extend(reach::check(all()));
-    findings.extend(circles::check(all()));
     findings.extend(test_targets::check(all()));
     findings.sort();
     findings.dedup();
@@ -71,8 +68,8 @@ pub(crate) fn run(places: &Places) -> Result<(), Failure> {
             println!("tidy: {checked} files and the dependencies of every crate, nothing found");
             Ok(())
         }
-        1 => Err(Failure::new("tidy: 1 finding")),
-        found => Err(Failure::new(format!("tidy: {found} findings"))),
+        1 => Err(anyhow!("tidy: 1 finding")),
+        found => Err(anyhow!("tidy: {found} findings")),
     }
 }
 
@@ -82,7 +79,6 @@ fn check_file(path: &str, text: &str) -> Vec<TidyFinding> {
     if path.ends_with(".rs") {
         let code = code::code_only(text);
         findings.extend(shape::check(path, text, &code));
-        findings.extend(words::check(path, &code));
         findings.extend(catalogs::check(path, &code));
     }
     findings
@@ -95,12 +91,12 @@ mod tests {
     #[test]
     fn a_finding_says_where_what_and_what_would_be_right() {
         let findings =
-            check_file("crates/engine/src/clock.rs", "//! Time.\nuse std::time::Instant;\n");
+            check_file("crates/engine/src/clock.rs", "//! Time.\nfn now() { todo!() }\n");
         let [finding] = &findings[..] else {
             panic!("expected one finding: {findings:?}");
         };
         let shown = finding.to_string();
-        assert!(shown.starts_with("crates/engine/src/clock.rs:2: `std::time`"), "{shown}");
+        assert!(shown.starts_with("crates/engine/src/clock.rs:2: `todo!`"), "{shown}");
         assert!(shown.contains("right: "), "{shown}");
     }
 

@@ -92,6 +92,9 @@ mod tests {
     #[test]
     fn what_is_left_open_or_switched_off_is_found_in_code_only() {
         let text = "//! No todo! here.\nfn f() { todo!() }\n#[ignore = \"slow\"]\n";
-        assert_eq!(wrongs("web/wasm/src/a.rs", text), ["`todo!` is left in", "`#[ignore` is left in"]);
+        assert_eq!(
+            wrongs("web/wasm/src/a.rs", text),
+            ["`todo!` is left in", "`#[ignore` is left in"]
+        );
     }
 }

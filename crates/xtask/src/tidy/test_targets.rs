@@ -44,7 +44,10 @@ pub(super) fn check<'f>(files: impl Iterator<Item = (&'f str, &'f str)>) -> Vec<
         }
         match Vec::from_iter(path[package.len() + 1..].trim_end_matches(".rs").split('/'))[..] {
             _ if package == "web/wasm" && code.contains("#[test]") => {
-                add("tests in `web` are not run", "a test in a native crate, or in web/tests/browser");
+                add(
+                    "tests in `web` are not run",
+                    "a test in a native crate, or in web/tests/browser",
+                );
             }
             ["src", ..] if sets("test = false") && code.contains("#[test]") => {
                 add("its tests are not run", "no `test = false` in Cargo.toml");

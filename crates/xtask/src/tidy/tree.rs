@@ -5,24 +5,24 @@
 use std::fs;
 use std::path::Path;
 
+use anyhow::{Context, Result};
+
 use crate::child::Programs;
-use crate::failure::Failure;
 
 /// Folders that hold what is built or installed, for a tree that git does not know.
 const NOT_OURS: &[&str] = &[".git", "dist", "node_modules", "target"];
 
 /// The files of the project by their path from the top, with `/` between the parts: those that git
 /// tracks or would add, or, in a tree without git, those outside build folders.
-pub(super) fn files(root: &Path, programs: &Programs) -> Result<Vec<String>, Failure> {
+pub(super) fn files(root: &Path, programs: &Programs) -> Result<Vec<String>> {
     let listing = ["ls-files", "-z", "--cached", "--others", "--exclude-standard"];
     if root.join(".git").exists() {
-        let listed =
-            programs.answer("git", &listing).ok_or_else(|| Failure::new("git ls-files failed"))?;
+        let listed = programs.answer("git", &listing).context("git ls-files failed")?;
         let names = listed.split('\0').filter(|name| !name.is_empty());
         return Ok(names.map(str::to_owned).collect());
     }
     let mut names = Vec::new();
-    walk(root, "", &mut names).map_err(Failure::during("list the files of the project"))?;
+    walk(root, "", &mut names).context("list the files of the project")?;
     names.sort();
     Ok(names)
 }

@@ -3,10 +3,10 @@ import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
 
-import { examplesOf } from "../manual.mjs";
+import { examplesOf } from "../../support/manual.mjs";
 import { command, native, project, spawn, write } from "./project.mjs";
 import { FAILING, fence, GOOD, indent, MISSPELLED, placeOfMisspelling } from "./samples.mjs";
-import { atLeast } from "../found.mjs";
+import { atLeast } from "../../support/found.mjs";
 
 const read = (name) => readFileSync(join(project, name), "utf8");
 

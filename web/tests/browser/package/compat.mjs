@@ -7,7 +7,7 @@ import { test } from "node:test";
 import { unzipSync } from "fflate";
 import { parse } from "node-html-parser";
 
-import { keysOf, missing, released, releasedBytes, RELEASES } from "../released.mjs";
+import { keysOf, missing, released, releasedBytes, RELEASES } from "../../support/released.mjs";
 import { command, importInstalled, project, spawn, web, write } from "./project.mjs";
 
 const RELEASE = "588ab220";

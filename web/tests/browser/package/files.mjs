@@ -8,7 +8,7 @@ import { test } from "node:test";
 import { unzipSync } from "fflate";
 import MarkdownIt from "markdown-it";
 
-import { embeddedImages, PHOTO_NOTE, PHOTOS } from "../photos.mjs";
+import { embeddedImages, PHOTO_NOTE, PHOTOS } from "../../support/photos.mjs";
 import { command, importInstalled, project, spawn, write } from "./project.mjs";
 import { fence, GOOD } from "./samples.mjs";
 

@@ -8,7 +8,7 @@ import { dirname, join } from "node:path";
 import { fileURLToPath, pathToFileURL } from "node:url";
 
 import { DIST } from "../browser.mjs";
-import { NATIVE } from "../native.mjs";
+import { NATIVE } from "../../support/native.mjs";
 
 export const web = fileURLToPath(new URL("../../..", import.meta.url));
 

@@ -4,6 +4,7 @@
 pub(super) const LAYERS: &[(&str, &[&str])] = &[
     ("highwater-protocol", &[]),
     ("highwater-words", &[]),
+    ("highwater-test-support", &[]),
     ("highwater-input", &[]),
     ("highwater-engine", &["highwater-protocol"]),
     (

@@ -5,7 +5,7 @@ import { test } from "node:test";
 
 import { tsImport } from "tsx/esm/api";
 
-import { generator } from "./seeded.mjs";
+import { generator } from "../support/seeded.mjs";
 
 const { figureWithPoster } = await tsImport("../../publish/export/html.ts", import.meta.url);
 const { renderNote } = await tsImport("../../publish/note/render.ts", import.meta.url);

@@ -7,9 +7,9 @@ import { tmpdir } from "node:os";
 import { basename, delimiter, dirname, join } from "node:path";
 import { after, test } from "node:test";
 
-import { examplesOf, pagesIn, read, REPOSITORY, tokensOf } from "./manual.mjs";
-import { NATIVE } from "./native.mjs";
-import { atLeast } from "./found.mjs";
+import { examplesOf, pagesIn, read, REPOSITORY, tokensOf } from "../support/manual.mjs";
+import { NATIVE } from "../support/native.mjs";
+import { atLeast } from "../support/found.mjs";
 
 const PAGES = [...pagesIn("docs"), "README.md", "README.ko.md", "CONTRIBUTING.md"];
 const EXAMPLES = PAGES.flatMap(examplesOf);

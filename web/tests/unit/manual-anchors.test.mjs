@@ -6,9 +6,9 @@ import { test } from "node:test";
 
 import { register } from "tsx/esm/api";
 
-import { atLeast } from "./found.mjs";
-import { pagesIn, read } from "./manual.mjs";
-import { missing, released, RELEASES } from "./released.mjs";
+import { atLeast } from "../support/found.mjs";
+import { pagesIn, read } from "../support/manual.mjs";
+import { missing, released, RELEASES } from "../support/released.mjs";
 
 register();
 const { parse, render } = await import("../../tooling/build/markdown.ts");

@@ -7,7 +7,7 @@ import MarkdownIt from "markdown-it";
 import { parse } from "node-html-parser";
 import { tsImport } from "tsx/esm/api";
 
-import { PHOTOS } from "./photos.mjs";
+import { PHOTOS } from "../support/photos.mjs";
 
 const { renderNote } = await tsImport("../../publish/note/render.ts", import.meta.url);
 const { looksLikeNote } = await tsImport("../../publish/note/syntax.ts", import.meta.url);

@@ -1,0 +1,23 @@
+//! Shortens the long loops of tests, unless `cargo xtask test --all` has set `HIGHWATER_TESTS=all`.
+//!
+//! This crate is internal to Highwater.
+
+/// A sample has one of this many cases. The number is prime, so a sample of a grid has every row and column.
+const STRIDE: usize = 7;
+
+/// Whether the tests run every case.
+#[must_use]
+pub fn runs_all() -> bool {
+    std::env::var_os("HIGHWATER_TESTS").is_some_and(|value| value == "all")
+}
+
+/// The cases that a test runs.
+pub fn sample<T>(cases: impl IntoIterator<Item = T>) -> Vec<T> {
+    cases.into_iter().step_by(if runs_all() { 1 } else { STRIDE }).collect()
+}
+
+/// A lower bound on what a loop over a [`sample`] counts, given the bound for all cases. A sample can have less than its share.
+#[must_use]
+pub fn at_least(for_all: usize) -> usize {
+    if runs_all() { for_all } else { for_all.div_ceil(2 * STRIDE) }
+}
