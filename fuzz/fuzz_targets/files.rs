@@ -2,7 +2,7 @@
 
 #![no_main]
 
-#[path = "../../crates/before/tests/files/any_file.rs"]
+#[path = "../../crates/cluster-check/tests/files/any_file.rs"]
 mod body;
 
 libfuzzer_sys::fuzz_target!(|data: &[u8]| body::any(data));

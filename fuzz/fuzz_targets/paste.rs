@@ -2,7 +2,7 @@
 
 #![no_main]
 
-#[path = "../../crates/before/tests/cluster/any_paste.rs"]
+#[path = "../../crates/cluster-check/tests/cluster/any_paste.rs"]
 mod body;
 
 libfuzzer_sys::fuzz_target!(|data: &[u8]| body::any(data));

@@ -31,7 +31,7 @@ fn rows() -> impl Iterator<Item = &'static Row> {
 
 fn help(row: &Row) -> String {
     let catalog: BTreeMap<String, String> =
-        serde_json::from_str(highwater_words::REFERENCE_EN).expect("it is JSON");
+        serde_json::from_str(highwater_catalog::REFERENCE_EN).expect("it is JSON");
     let help = row.help_keys().iter().find_map(|key| catalog.get(key)).cloned();
     help.unwrap_or_else(|| panic!("the reference catalog has no help for `{}`", row.text))
 }
@@ -158,7 +158,7 @@ fn rules() -> String {
             .filter(|it| KafkaVersion::from(*it).has(*rule));
         let generations =
             assuming.fold(Generations::NONE, |all, it| all.union(Generations::only(it)));
-        let text = highwater_phrase::releases::rule(highwater_phrase::Lang::En, *rule);
+        let text = highwater_messages::releases::rule(highwater_messages::Lang::En, *rule);
         let _ = writeln!(
             page,
             "| {text} | {zookeeper} | {kraft} | {} | `{generations}` |",

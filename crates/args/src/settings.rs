@@ -33,7 +33,7 @@ const VERSION: u8 = 1 << 7;
 
 /// The help texts. Nearly every subcommand has these flags, so the catalog is parsed once.
 static REFERENCE: LazyLock<BTreeMap<String, String>> = LazyLock::new(|| {
-    serde_json::from_str(highwater_words::REFERENCE_EN).expect("a test reads the catalog")
+    serde_json::from_str(highwater_catalog::REFERENCE_EN).expect("a test reads the catalog")
 });
 
 const fn bit(scope: Scope) -> u8 {

@@ -11,10 +11,10 @@ use std::time::{Duration, Instant};
 use std::{env, fs, io, thread};
 
 use fastrand::Rng;
-use highwater_kafka_text::snapshot::Snapshot;
+use highwater_kafka_output::snapshot::Snapshot;
 use serde_json::{Value, json};
 
-const LOGS: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../before/tests/logs");
+const LOGS: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../cluster-check/tests/logs");
 
 const PARTITIONS_PER_TOPIC: usize = 20;
 

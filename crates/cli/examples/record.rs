@@ -15,7 +15,7 @@ use std::net::TcpStream;
 
 use base64::Engine;
 use base64::engine::general_purpose::STANDARD as BASE64;
-use highwater_phrase::Lang;
+use highwater_messages::Lang;
 use highwater_snapshot::{ClientConfig, take};
 
 use exchange::{Exchange, body};

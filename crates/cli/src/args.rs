@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 use clap::Args;
 use highwater_args::{NameParser, SettingFlags, generation};
 use highwater_engine::mirror::Site;
-use highwater_phrase::Lang;
+use highwater_messages::Lang;
 use highwater_protocol::Generation;
 use highwater_protocol::lag::Millis;
 use highwater_scenario::Timeline;

@@ -1,8 +1,8 @@
 //! `highwater why`, `record`, `inspect`, `danger`, `windows`: a question about a moment of a
 //! run, answered as text.
 
-use highwater_answers::question::QuestionError;
-use highwater_answers::{Moment, Question, danger, plain, session};
+use highwater_assessment::question::QuestionError;
+use highwater_assessment::{Moment, Question, danger, plain, session};
 use highwater_protocol::node_ids::NodeIds;
 use highwater_scenario::Timeline;
 

@@ -3,10 +3,10 @@
 use std::fmt::Write;
 use std::rc::Rc;
 
-use highwater_answers::notices;
 use highwater_args::{Generations, SettingFlags, generations};
+use highwater_assessment::notices;
 use highwater_figure::Figure;
-use highwater_phrase::Lang;
+use highwater_messages::Lang;
 use highwater_report::failures;
 use highwater_scenario::Settings;
 use highwater_scenario::model::Scenario;

@@ -4,8 +4,8 @@ use std::fmt::Write;
 
 use highwater_engine::command::Command;
 use highwater_engine::{Cluster, Fact};
-use highwater_kafka_text::election;
-use highwater_kafka_text::{Filter, checkpoint, groups, quorum, reassignment, topics};
+use highwater_kafka_output::election;
+use highwater_kafka_output::{Filter, checkpoint, groups, quorum, reassignment, topics};
 use highwater_scenario::{FrameCause, Timeline};
 
 use crate::args::{ScenarioArgs, TimeArgs};

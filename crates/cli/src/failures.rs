@@ -1,9 +1,9 @@
 //! `highwater failures`: every failure of the playground under some settings, beside the usual ones.
 
-use highwater_answers::assessment::Assessment;
-use highwater_answers::remarks;
 use highwater_args::{SettingFlags, generation};
-use highwater_phrase::{Lang, tradeoffs as words};
+use highwater_assessment::assessment::Assessment;
+use highwater_assessment::remarks;
+use highwater_messages::{Lang, tradeoffs as words};
 use highwater_playground::caveats;
 use highwater_playground::comparison::FailureResults;
 use highwater_protocol::Generation;

@@ -1,6 +1,6 @@
 //! `highwater list`.
 
-use highwater_phrase::Lang;
+use highwater_messages::Lang;
 use highwater_scenario::model::Scenario;
 use highwater_scenario::near::similar;
 use highwater_scenario::{Text, library};

@@ -1,6 +1,6 @@
 //! Counts the steps of a long command on the terminal.
 
-use highwater_phrase::{Lang, cli};
+use highwater_messages::{Lang, cli};
 
 use crate::output::ProgressLine;
 

@@ -2,11 +2,11 @@
 
 use std::fmt::Write;
 
-use highwater_answers::comparison::Example;
-use highwater_answers::notices;
+use highwater_assessment::comparison::Example;
+use highwater_assessment::notices;
 use highwater_engine::Cluster;
-use highwater_phrase::assessment::example_command;
-use highwater_phrase::{Label, Lang, caption, cli, decisions, tell};
+use highwater_messages::assessment::example_command;
+use highwater_messages::{Label, Lang, caption, cli, decisions, tell};
 use highwater_protocol::KafkaVersion;
 use highwater_scenario::{Fit, Held, ScriptEnd, Timeline};
 use highwater_storyboard::{Remark, Storyboard};

@@ -4,7 +4,7 @@ use std::fs::{self, File};
 use std::io::{self, ErrorKind, Write};
 use std::path::{Path, PathBuf};
 
-use highwater_phrase::{Lang, cli};
+use highwater_messages::{Lang, cli};
 use same_file::Handle;
 
 use crate::outcome::CommandResult;

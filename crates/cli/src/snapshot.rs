@@ -5,10 +5,10 @@ use std::fs::File;
 use std::io::Read;
 use std::path::{Path, PathBuf};
 
-use highwater_before::cluster::absence_text;
-use highwater_kafka_text::commands::shell_quote;
-use highwater_kafka_text::snapshot::{Absence, Fact, Snapshot};
-use highwater_phrase::{Lang, before, grouped, snapshot as text};
+use highwater_cluster_check::cluster::absence_text;
+use highwater_kafka_output::commands::shell_quote;
+use highwater_kafka_output::snapshot::{Absence, Fact, Snapshot};
+use highwater_messages::{Lang, before, grouped, snapshot as text};
 use highwater_snapshot::{Address, ClientConfig};
 
 use crate::args::LangArgs;

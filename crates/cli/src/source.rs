@@ -10,7 +10,7 @@ use std::path::Path;
 use std::rc::Rc;
 
 use highwater_args::completion::scenario_names;
-use highwater_phrase::{Lang, cli};
+use highwater_messages::{Lang, cli};
 use highwater_protocol::KafkaVersion;
 use highwater_scenario::block::Reference;
 use highwater_scenario::model::Scenario;

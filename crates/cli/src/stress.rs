@@ -4,7 +4,7 @@ use highwater_args::{ProducerFlags, VersionFlags, generation};
 use highwater_engine::capacity::WRITE_RATE_MAX;
 use highwater_engine::traffic::Producers;
 use highwater_input::units::{parse_rate, parse_size};
-use highwater_phrase::{Label, Lang, capacity, tradeoffs as words};
+use highwater_messages::{Label, Lang, capacity, tradeoffs as words};
 use highwater_playground::stress::{INCIDENTS_MAX, Incidents, Mix, describe_timing};
 use highwater_protocol::Generation;
 use highwater_report::stress::{self, StressReport};

@@ -6,7 +6,7 @@ use std::path::Path;
 
 use highwater_args::{Generations, NameParser, SettingFlags, generations};
 use highwater_figure::{Division, Figure, Film, FilmWriter, Layout, Palette, STYLE};
-use highwater_phrase::Lang;
+use highwater_messages::Lang;
 use highwater_raster::{Fonts, Rasterizer};
 use highwater_scenario::Settings;
 

@@ -1,9 +1,9 @@
 //! `highwater sweep`: the outcome of one scenario at every position of the three main settings.
 
-use highwater_answers::assessment::{Assessment, Harm, Measure, Status, Undecided};
 use highwater_args::{ClusterFlags, ProducerFlags, VersionFlags, generation};
-use highwater_phrase::metadata;
-use highwater_phrase::{Label, Lang, assessment as words, tradeoffs};
+use highwater_assessment::assessment::{Assessment, Harm, Measure, Status, Undecided};
+use highwater_messages::metadata;
+use highwater_messages::{Label, Lang, assessment as words, tradeoffs};
 use highwater_protocol::Generation;
 use highwater_report::SweepRow;
 use highwater_scenario::Completion;

@@ -1,9 +1,9 @@
 //! A run told line by line: narration, and events where they are wanted.
 
-use highwater_answers::{narration, notices};
+use highwater_assessment::{narration, notices};
 use highwater_engine::{Cluster, Event, Fact, Weight};
-use highwater_phrase::tell;
-use highwater_phrase::{Lang, caption};
+use highwater_messages::tell;
+use highwater_messages::{Lang, caption};
 use highwater_scenario::{Text, Timeline};
 use highwater_storyboard::Storyboard;
 

@@ -1,7 +1,7 @@
 //! `highwater upgrade`: what changes between two releases.
 
-use highwater_answers::{plain, upgrade};
 use highwater_args::{FlagsWithoutVersion, versions};
+use highwater_assessment::{plain, upgrade};
 use highwater_protocol::KafkaVersion;
 use highwater_protocol::version::Release;
 

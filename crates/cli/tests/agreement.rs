@@ -2,13 +2,13 @@
 
 use std::rc::Rc;
 
-use highwater_answers::assessment::{Assessment, Details, Harm, Severity, Status};
-use highwater_answers::changed::Change;
-use highwater_answers::compare::{Columns, side_by_side};
-use highwater_answers::comparison::Comparison;
-use highwater_answers::{Moment, plain};
+use highwater_assessment::assessment::{Assessment, Details, Harm, Severity, Status};
+use highwater_assessment::changed::Change;
+use highwater_assessment::compare::{Columns, side_by_side};
+use highwater_assessment::comparison::Comparison;
+use highwater_assessment::{Moment, plain};
 use highwater_figure::{ComparedTakes, Figure};
-use highwater_phrase::Lang::En;
+use highwater_messages::Lang::En;
 use highwater_scenario::failures::Failure;
 use highwater_scenario::{Settings, Timeline, library};
 use highwater_storyboard::label::CellLabel;

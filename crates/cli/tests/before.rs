@@ -262,7 +262,7 @@ fn bad_input_is_told_with_file_and_line() {
     }
 }
 
-const CASES: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../before/tests/cases");
+const CASES: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../cluster-check/tests/cases");
 
 #[test]
 fn the_exit_code_says_whether_a_broker_can_be_restarted() {

@@ -3,17 +3,17 @@
 
 use std::rc::Rc;
 
+use highwater_diagram::find_record;
 use highwater_engine::event::ElectedFrom;
 use highwater_engine::{Cluster, Event, Fact};
 use highwater_figure::{Figure, offered_values};
-use highwater_phrase::{Lang::En, Locale};
+use highwater_messages::{Lang::En, Locale};
 use highwater_playground::intent::Intent;
 use highwater_playground::playback::Motion;
 use highwater_playground::store::{Beginning, Options, Store};
 use highwater_protocol::{BrokerId, ErrorCode};
 use highwater_scenario::link::Link;
 use highwater_scenario::{Settings, Timeline, library};
-use highwater_scene::find_record;
 use highwater_storyboard::cause::{Cause, Decision, DecisionKind};
 use highwater_test_support::{at_least, sample};
 use rayon::prelude::*;

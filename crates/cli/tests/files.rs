@@ -1,6 +1,6 @@
 //! `highwater before` on checkpoints and Docker Compose files.
 
-use highwater_before::files::examples::{COMPOSE, EPOCHS};
+use highwater_cluster_check::files::examples::{COMPOSE, EPOCHS};
 use serde_json::Value;
 
 use crate::binary::{code, command, file, highwater};
@@ -27,7 +27,7 @@ fn an_explanation_does_not_pass_a_check() {
 
 #[test]
 fn a_compose_file_gives_the_voters_and_minimums_for_the_topics() {
-    let paste = include_str!("../../before/tests/cases/sole-voter.txt");
+    let paste = include_str!("../../cluster-check/tests/cases/sole-voter.txt");
     let dynamic = paste.replace("QUORUM_VOTERS: 1@", "QUORUM_BOOTSTRAP_SERVERS: ");
     let stricter =
         paste.replace("NODE_ID: 3\n", "NODE_ID: 3\n      KAFKA_MIN_INSYNC_REPLICAS: 3\n");
@@ -70,7 +70,8 @@ fn a_damaged_topic_keeps_its_line_number_and_the_explanation() {
 
 #[test]
 fn standard_input_is_named_beside_a_file() {
-    let topics = concat!(env!("CARGO_MANIFEST_DIR"), "/../before/tests/cases/any-broker.txt");
+    let topics =
+        concat!(env!("CARGO_MANIFEST_DIR"), "/../cluster-check/tests/cases/any-broker.txt");
     let log = file("files-stdin.log", "\nERROR the disk is full\n");
     let output = command(&["before", "--describe", topics, "--describe", "-", "--restart=7"])
         .stdin(std::fs::File::open(log).unwrap())
@@ -83,7 +84,8 @@ fn standard_input_is_named_beside_a_file() {
 
 #[test]
 fn a_large_log_is_read_from_a_file_or_stdin_also_without_a_temporary_folder() {
-    let topics = concat!(env!("CARGO_MANIFEST_DIR"), "/../before/tests/cases/any-broker.txt");
+    let topics =
+        concat!(env!("CARGO_MANIFEST_DIR"), "/../cluster-check/tests/cases/any-broker.txt");
     let routine = format!("[2026-12-28 10:00:00,000] INFO {}\n", "a".repeat(2_000));
     let log = file("files-large.log", &(routine.repeat(600) + "ERROR the disk is full"));
     let folder = env!("CARGO_TARGET_TMPDIR");

@@ -9,7 +9,7 @@ use crate::snapshot::replay;
 /// The files that the examples name.
 const FILES: [(&str, &str); 4] = [
     ("my.hw", "scenario my\ncluster brokers=3 kafka=4.4\ntopic t rf=3\nproduce a\nuntil acked a\n"),
-    ("topics.txt", include_str!("../../before/tests/transcripts/empty-broker/in0.txt")),
+    ("topics.txt", include_str!("../../cluster-check/tests/transcripts/empty-broker/in0.txt")),
     ("quorum.txt", "LeaderId: 101\nCurrentVoters: [101,102,103]\nCurrentObservers: [1,2,3,4]\n"),
     (
         "plan.json",

@@ -3,7 +3,7 @@
 use std::io::Write;
 use std::process::Stdio;
 
-use highwater_before::files::examples::{COMPOSE, EPOCHS};
+use highwater_cluster_check::files::examples::{COMPOSE, EPOCHS};
 
 use crate::binary::{assert_fits, code, command, file, highwater, unwrapped};
 
@@ -23,7 +23,7 @@ const SCENARIO_COMMANDS: [&str; 12] = [
     "explore",
 ];
 
-const TOPICS: &str = include_str!("../../before/tests/cases/any-broker.txt");
+const TOPICS: &str = include_str!("../../cluster-check/tests/cases/any-broker.txt");
 
 /// The error of a call that is made in the folder of [`file`].
 #[track_caller]
@@ -100,8 +100,12 @@ fn a_file_for_another_command_names_that_command() {
         ("other-topics.txt", TOPICS, BEFORE),
         ("other-snapshot.json", &snapshot, BEFORE),
         ("other-cut.json", &snapshot[..snapshot.len() / 2], BEFORE),
-        ("other-quorum.txt", include_str!("../../before/tests/five-brokers/status.txt"), BEFORE),
-        ("other-trace.log", include_str!("../../before/tests/logs/4.4/disk.log"), BEFORE),
+        (
+            "other-quorum.txt",
+            include_str!("../../cluster-check/tests/five-brokers/status.txt"),
+            BEFORE,
+        ),
+        ("other-trace.log", include_str!("../../cluster-check/tests/logs/4.4/disk.log"), BEFORE),
         ("other-plan.json", plan, BEFORE),
         ("other-server.log", log, BEFORE),
         ("other-large.log", &log.repeat(20_000), BEFORE),

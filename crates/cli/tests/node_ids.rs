@@ -8,20 +8,20 @@ use std::path::Path;
 use std::process::Command;
 use std::rc::Rc;
 
-use highwater_answers::session::Session;
-use highwater_answers::{narration, notices};
+use highwater_assessment::session::Session;
+use highwater_assessment::{narration, notices};
+use highwater_diagram::Mark;
+use highwater_diagram::diagram::PictureSize;
 use highwater_engine::Stop;
 use highwater_figure::Figure;
-use highwater_phrase::Lang;
+use highwater_messages::Lang;
 use highwater_protocol::BrokerId;
 use highwater_protocol::node_ids::NodeIds;
+use highwater_queries::answers::Request;
 use highwater_scenario::Settings;
 use highwater_scenario::model::Scenario;
 use highwater_scenario::renumber::{first_partition_ids, renumber};
 use highwater_scenario::{Timeline, history, library};
-use highwater_scene::Mark;
-use highwater_scene::diagram::PictureSize;
-use highwater_wire::answers::Request;
 
 type Ids = [u32; 6];
 
@@ -160,7 +160,7 @@ fn answers(text: &str, run: &Timeline, questions: impl Iterator<Item = String>) 
         })
         .unwrap();
     let mut ask = |request: Request| match session.respond(&request) {
-        Ok(highwater_wire::answers::FromAnswers::Answered(answer)) => {
+        Ok(highwater_queries::answers::FromAnswers::Answered(answer)) => {
             answer.html.replace('<', "\n<")
         }
         other => panic!("{other:?}"),
@@ -249,7 +249,7 @@ fn the_whole_library_is_told_and_explained_with_other_ids() {
             let explained = answers(
                 &text,
                 &run,
-                events.map(|event| highwater_wire::answers::why_event(event.id.0)),
+                events.map(|event| highwater_queries::answers::why_event(event.id.0)),
             );
             let steps = (0..run.len())
                 .step_by(20)

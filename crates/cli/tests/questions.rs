@@ -43,7 +43,7 @@ const CASES: [(&str, i32, &str); 28] = [
 ];
 
 fn folder(case: &str) -> PathBuf {
-    [env!("CARGO_MANIFEST_DIR"), "../before/tests/transcripts", case].iter().collect()
+    [env!("CARGO_MANIFEST_DIR"), "../cluster-check/tests/transcripts", case].iter().collect()
 }
 
 /// Asks at the time of the folder's snapshot, if it has one.

@@ -6,7 +6,7 @@ use std::os::unix::fs::{PermissionsExt, symlink};
 use std::path::Path;
 use std::process::Command;
 
-use highwater_before::files::examples::COMPOSE;
+use highwater_cluster_check::files::examples::COMPOSE;
 use tempfile::TempDir;
 
 use crate::binary::{code, unwrapped};

@@ -109,8 +109,10 @@ fn the_script_of_every_shell_asks_for_scenarios_and_releases() {
 
 #[test]
 fn a_verdict_has_colour_unless_that_is_turned_off() {
-    let snapshot =
-        concat!(env!("CARGO_MANIFEST_DIR"), "/../before/tests/transcripts/out-of-sync/in0.json");
+    let snapshot = concat!(
+        env!("CARGO_MANIFEST_DIR"),
+        "/../cluster-check/tests/transcripts/out-of-sync/in0.json"
+    );
     let shown = |variables: &str, options: &str| {
         on_terminal_with(variables, 80, &format!("before restart 1 '{snapshot}' {options}"))
     };

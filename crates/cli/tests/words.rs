@@ -2,7 +2,7 @@
 
 use highwater_explorer::kafka::{Assumption, Disturbance, Forbidden, Guard, MoveTarget, Step};
 use highwater_explorer::map::Measure;
-use highwater_phrase::{Label, Lang, Locale, operator, schedule};
+use highwater_messages::{Label, Lang, Locale, operator, schedule};
 use highwater_protocol::BrokerId;
 use highwater_protocol::node_ids::NodeIds;
 use highwater_scenario::library;

@@ -2,9 +2,9 @@
 
 use std::rc::Rc;
 
-use highwater_answers::{mistakes, notices};
+use highwater_assessment::{mistakes, notices};
 use highwater_figure::{Division, Figure, Take, Warning};
-use highwater_phrase::{Label, Lang, caption};
+use highwater_messages::{Label, Lang, caption};
 use highwater_scenario::Settings;
 use highwater_scenario::block::Reference;
 use highwater_scenario::model::Scenario;

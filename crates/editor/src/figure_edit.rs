@@ -3,7 +3,7 @@
 use std::rc::Rc;
 
 use highwater_figure::{Division, Figure, Take};
-use highwater_phrase::Lang;
+use highwater_messages::Lang;
 use highwater_scenario::model::{Scenario, Statement};
 use highwater_scenario::moment_edit::MomentEdit;
 use highwater_scenario::parse::is_control;

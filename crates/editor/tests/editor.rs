@@ -8,7 +8,7 @@ use std::fs;
 use std::rc::Rc;
 
 use highwater_editor::{BlockOptions, Completion, Document, Severity, apply_settings, draft};
-use highwater_phrase::Lang;
+use highwater_messages::Lang;
 use highwater_scenario::Settings;
 use highwater_scenario::model::Scenario;
 use highwater_scenario::{Timeline, failures, library};
@@ -72,7 +72,7 @@ fn every_statement_condition_and_setting_has_help_in_both_languages() {
     let texts = starts.map(|start| format!("{SETUP}{start}"));
     let mut missing = Vec::new();
     for lang in Lang::ALL {
-        let path = format!("../phrase/words/reference/{}.json", lang.tag());
+        let path = format!("../catalog/reference/{}.json", lang.tag());
         let help: BTreeMap<String, String> =
             serde_json::from_str(&fs::read_to_string(&path).unwrap()).unwrap();
         for text in texts.iter().map(String::as_str).chain(["cluster ", "cluster generation="]) {

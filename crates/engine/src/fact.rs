@@ -3,7 +3,7 @@
 //! A [`Fact`] has one place: its row in the file of its family. The row says what it means, what it
 //! carries, its name for machines, its category, how much it weighs, which rule of Kafka decided it and what explains
 //! it. To add a fact, write a row; the compiler asks for every part, and then for the sentence in
-//! `highwater-phrase`. Rows carry no text for a reader, and looking back never changes a run.
+//! `highwater-messages`. Rows carry no text for a reader, and looking back never changes a run.
 //!
 //! | part | what it is |
 //! |---|---|

@@ -4,13 +4,13 @@
 //! becomes one beat, and where there are too many, the least remarkable ones pass unseen: the picture after
 //! them shows what they did.
 
+use highwater_diagram::model::Span;
+use highwater_diagram::sketch::travel::{Freight, News, Travel};
 use highwater_engine::command::Node;
 use highwater_engine::event::{Event, Fact, HighWatermarkCause};
 use highwater_engine::ledger::BatchId;
 use highwater_engine::{Category, Cluster, PartitionId};
 use highwater_protocol::{BrokerId, Offset};
-use highwater_scene::model::Span;
-use highwater_scene::sketch::travel::{Freight, News, Travel};
 
 /// So many beats fit between two sentences, if each is to be seen.
 const BEATS_MAX: usize = 7;
@@ -99,8 +99,10 @@ pub(crate) fn message(fact: &Fact, after: &Cluster) -> Option<Travel> {
     };
     let response = |batch: &BatchId, sign: char, news| {
         let batch = after.ledger().batch(*batch);
-        let text =
-            Freight::Word(format!("{} {sign}", highwater_phrase::record_label(&batch.name)), news);
+        let text = Freight::Word(
+            format!("{} {sign}", highwater_messages::record_label(&batch.name)),
+            news,
+        );
         travel(leader(batch.partition)?, Node::Producer, batch.partition, text)
     };
     match fact {

@@ -4,8 +4,8 @@ mod picture;
 
 use std::rc::Rc;
 
-use highwater_answers::changed::Change;
-use highwater_phrase::{Lang, result as words};
+use highwater_assessment::changed::Change;
+use highwater_messages::{Lang, result as words};
 use highwater_scenario::model::Scenario;
 use highwater_scenario::{Settings, Timeline};
 use highwater_storyboard::result::RunResult;

@@ -2,9 +2,9 @@
 
 use std::rc::Rc;
 
-use highwater_answers::changed::Change;
-use highwater_answers::comparison::Comparison;
-use highwater_phrase::Lang;
+use highwater_assessment::changed::Change;
+use highwater_assessment::comparison::Comparison;
+use highwater_messages::Lang;
 use highwater_protocol::produce::Acks;
 use highwater_scenario::Settings;
 use highwater_scenario::Timeline;

@@ -3,7 +3,7 @@
 use std::rc::Rc;
 
 use highwater_engine::{EventId, Weight};
-use highwater_phrase::tell;
+use highwater_messages::tell;
 use highwater_protocol::sorting::SharedSort;
 use highwater_scenario::{Text, Timeline};
 use highwater_storyboard::moments::script::{has_authored_moments, notable_events};

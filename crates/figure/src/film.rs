@@ -16,11 +16,11 @@ pub use layout::Layout;
 use std::fmt::Write;
 use std::ops::Range;
 
-use highwater_phrase::Lang;
-use highwater_scene::draw::{Anchor, Shape, Style};
-use highwater_scene::sketch::lines;
-use highwater_scene::sketch::travel::Flight;
-use highwater_scene::svg;
+use highwater_diagram::draw::{Anchor, Shape, Style};
+use highwater_diagram::sketch::lines;
+use highwater_diagram::sketch::travel::Flight;
+use highwater_diagram::svg;
+use highwater_messages::Lang;
 use highwater_storyboard::moments::reading_time;
 
 use crate::picture::{marking, to_svg};

@@ -5,7 +5,7 @@
 //! [`Beat`]s that can be seen: a record travels, a follower copies, an answer carries the high watermark.
 //!
 //! This crate knows no browser and no clock; whoever shows a figure decides how long a beat takes. It makes no
-//! verdict and no rule: what is lost, the engine says, and why, [`highwater_answers`].
+//! verdict and no rule: what is lost, the engine says, and why, [`highwater_assessment`].
 #![warn(missing_docs)]
 
 mod beat;
@@ -45,22 +45,22 @@ pub use warnings::Warning;
 
 use std::rc::Rc;
 
-use highwater_answers::notices;
-use highwater_phrase::Lang;
+use highwater_assessment::notices;
+use highwater_diagram::sketch::PictureSize;
+use highwater_diagram::sketch::travel::Flight;
+use highwater_messages::Lang;
 use highwater_protocol::KafkaVersion;
 use highwater_protocol::version::MetadataMode;
 use highwater_scenario::ScenarioError;
 use highwater_scenario::model::Scenario;
 use highwater_scenario::settings::Setting;
 use highwater_scenario::{Fit, Settings};
-use highwater_scene::sketch::PictureSize;
-use highwater_scene::sketch::travel::Flight;
 
 use sides::Side;
 
 /// The colours and strokes of a figure's pictures.
 pub const STYLE: &str =
-    constcat::concat!(include_str!("picture.css"), highwater_scene::diagram::STYLE);
+    constcat::concat!(include_str!("picture.css"), highwater_diagram::diagram::STYLE);
 
 /// A scenario, under one or two settings.
 pub struct Figure {
@@ -289,7 +289,7 @@ fn side_name(side: &Settings) -> String {
 /// The first sentence of a text, which carries the point, and the rest.
 #[must_use]
 pub fn in_sentences(text: &str) -> (&str, &str) {
-    highwater_answers::narration::split_first_sentence(text)
+    highwater_assessment::narration::split_first_sentence(text)
 }
 
 /// A text in a language, or in the other one.

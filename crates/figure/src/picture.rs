@@ -1,13 +1,13 @@
 //! The diagrams of a run.
 
-use highwater_phrase::Lang;
+use highwater_diagram::diagram::{Added, Diagram, Omitted, PictureSize, Subject};
+use highwater_diagram::focus::{RecordNote, Replicas};
+use highwater_diagram::layout::Box4;
+use highwater_diagram::model::Span;
+use highwater_diagram::sketch::travel::Flight;
+use highwater_diagram::{SceneSnapshot, svg};
+use highwater_messages::Lang;
 use highwater_scenario::concept::{Concept, Detail};
-use highwater_scene::diagram::{Added, Diagram, Omitted, PictureSize, Subject};
-use highwater_scene::focus::{RecordNote, Replicas};
-use highwater_scene::layout::Box4;
-use highwater_scene::model::Span;
-use highwater_scene::sketch::travel::Flight;
-use highwater_scene::{SceneSnapshot, svg};
 use highwater_storyboard::focus::{self, Captions};
 use highwater_storyboard::moments::RunMoment;
 use highwater_storyboard::runs::View;

@@ -8,9 +8,9 @@ mod value;
 
 use std::fmt::Write;
 
+use highwater_diagram::svg;
 use highwater_engine::table::SmallMap;
 use highwater_protocol::sorting::SharedSort;
-use highwater_scene::svg;
 use roxmltree::{Document, Node};
 use simplecss::{AttributeOperator, Element, PseudoClass, Selector};
 

@@ -1,26 +1,26 @@
 //! Why a number is what it is, and what a reader who is asked first may answer.
 //!
-//! Reasons are those of `highwater-answers`, made short enough for the place of one sentence.
+//! Reasons are those of `highwater-assessment`, made short enough for the place of one sentence.
 
 use std::rc::Rc;
 
-use highwater_answers::narration;
-use highwater_answers::{Block, ChainStep, Moment, why};
+use highwater_assessment::narration;
+use highwater_assessment::{Block, ChainStep, Moment, why};
+use highwater_diagram::model::LaneView;
+use highwater_diagram::{Mark, Scene as View};
 use highwater_engine::Category;
 use highwater_engine::event::{Event, Fact};
 use highwater_engine::{Cluster, EventId, PartitionId};
 use highwater_engine::{Command, Node};
-use highwater_phrase::Locale;
-use highwater_phrase::caption;
-use highwater_phrase::figure::Temptation;
-use highwater_phrase::status;
-use highwater_phrase::{Label, Lang};
+use highwater_messages::Locale;
+use highwater_messages::caption;
+use highwater_messages::figure::Temptation;
+use highwater_messages::status;
+use highwater_messages::{Label, Lang};
 use highwater_protocol::{BrokerId, Offset};
 use highwater_scenario::condition::{Claim, Condition};
 use highwater_scenario::recording::FrameCause;
 use highwater_scenario::{PredictedValue, Prediction, Subject, judge};
-use highwater_scene::model::LaneView;
-use highwater_scene::{Mark, Scene as View};
 
 use crate::take::Take;
 use crate::words;

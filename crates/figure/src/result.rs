@@ -1,7 +1,7 @@
 //! A figure's result, and the diagrams of its cause.
 
-use highwater_phrase::{Lang, Locale};
-use highwater_scene::svg;
+use highwater_diagram::svg;
+use highwater_messages::{Lang, Locale};
 use highwater_storyboard::result::RunResult;
 use highwater_storyboard::{Remark, Which};
 

@@ -1,13 +1,13 @@
 //! A figure as the text of a sequence diagram (Mermaid), for wikis that draw those and run no script.
 
+use highwater_diagram::sequence::{Entry, Sequence, Tone};
+use highwater_diagram::sketch::travel::{Freight, News, Travel};
 use highwater_engine::event::{Event, Fact};
 use highwater_engine::ledger::BatchId;
 use highwater_engine::table::SmallSet;
 use highwater_engine::{Category, Cluster, Node, PartitionId};
-use highwater_phrase::{Lang, Locale, record_label};
+use highwater_messages::{Lang, Locale, record_label};
 use highwater_protocol::Offset;
-use highwater_scene::sequence::{Entry, Sequence, Tone};
-use highwater_scene::sketch::travel::{Freight, News, Travel};
 
 use crate::beat::message;
 use crate::{Figure, Take};

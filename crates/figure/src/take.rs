@@ -2,22 +2,22 @@
 
 use std::rc::Rc;
 
-use highwater_answers::assessment::{Assessment, Details};
-use highwater_answers::changed::Change;
-use highwater_answers::{assumptions, narration, notices};
+use highwater_assessment::assessment::{Assessment, Details};
+use highwater_assessment::changed::Change;
+use highwater_assessment::{assumptions, narration, notices};
+use highwater_diagram::diagram::Subject;
+use highwater_diagram::focus::Replicas;
+use highwater_diagram::model::Span;
+use highwater_diagram::{Scene as View, View as Look, course};
 use highwater_engine::event::{Event, Fact, HighWatermarkCause};
 use highwater_engine::{Category, EventId};
-use highwater_phrase::{Lang, Sentence, figure, moments};
+use highwater_messages::{Lang, Sentence, figure, moments};
 use highwater_protocol::sorting::SharedSort;
 use highwater_scenario::Settings;
 use highwater_scenario::concept::Concept;
 use highwater_scenario::model::Scenario;
 use highwater_scenario::moment_edit::MomentEdit;
 use highwater_scenario::{Fit, ScriptEnd, Text, Timeline};
-use highwater_scene::diagram::Subject;
-use highwater_scene::focus::Replicas;
-use highwater_scene::model::Span;
-use highwater_scene::{Scene as View, View as Look, course};
 use highwater_storyboard::moments::{Moment, Moments};
 use highwater_storyboard::{Storyboard, Which};
 

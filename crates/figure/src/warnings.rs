@@ -4,10 +4,10 @@ mod controls;
 mod script;
 mod surprises;
 
-use highwater_phrase::{Lang, author};
+use highwater_diagram::diagram::PictureSize;
+use highwater_messages::{Lang, author};
 use highwater_scenario::block::{Reference, line_of};
 use highwater_scenario::settings::Setting;
-use highwater_scene::diagram::PictureSize;
 
 use crate::picture::to_svg;
 use crate::{Figure, Take};

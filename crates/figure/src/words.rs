@@ -1,8 +1,8 @@
-//! What a script asks and what a figure's buttons say, as words of `highwater-phrase`.
+//! What a script asks and what a figure's buttons say, as words of `highwater-messages`.
 
-use highwater_phrase::Locale;
-use highwater_phrase::caption::PredictWord;
-use highwater_phrase::{Label, Lang, figure};
+use highwater_messages::Locale;
+use highwater_messages::caption::PredictWord;
+use highwater_messages::{Label, Lang, figure};
 use highwater_scenario::condition::Claim;
 use highwater_scenario::model::Scenario;
 use highwater_scenario::{PredictedValue, Prediction, Subject};

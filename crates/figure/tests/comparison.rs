@@ -5,13 +5,13 @@ use std::fmt::Write;
 use std::rc::Rc;
 
 use expect_test::expect_file;
+use highwater_diagram::sketch::PictureSize;
 use highwater_engine::Fact;
 use highwater_figure::{ComparedTakes, Figure, Film, Palette, STYLE, Take};
-use highwater_phrase::Lang;
+use highwater_messages::Lang;
 use highwater_scenario::model::Scenario;
 use highwater_scenario::settings::Setting;
 use highwater_scenario::{Settings, library};
-use highwater_scene::sketch::PictureSize;
 use highwater_test_support::{at_least, sample};
 
 const POSITIONS: [&str; 15] = [

@@ -1,7 +1,7 @@
 //! Sliders in a figure.
 
 use highwater_figure::Figure;
-use highwater_phrase::Lang;
+use highwater_messages::Lang;
 use highwater_scenario::Settings;
 use highwater_scenario::library;
 use highwater_scenario::model::Scenario;

@@ -1,12 +1,12 @@
 //! Figures with a mirror or tiered storage.
 
+use highwater_diagram::sketch::PictureSize;
 use highwater_figure::Figure;
-use highwater_phrase::Lang;
+use highwater_messages::Lang;
 use highwater_scenario::Settings;
 use highwater_scenario::failures::Failure;
 use highwater_scenario::model::Scenario;
 use highwater_scenario::own_cluster::{ClusterChange, Load};
-use highwater_scene::sketch::PictureSize;
 
 use crate::comparison::open;
 

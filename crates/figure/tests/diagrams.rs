@@ -1,14 +1,14 @@
 //! The diagram of every scene in the library can be read, and shows what its caption is about.
 
+use highwater_diagram::diagram::{Drawing, PictureSize};
+use highwater_diagram::draw::{Shape, Style};
 use highwater_engine::Node;
 use highwater_figure::{Figure, Take};
-use highwater_phrase::{Lang, Locale};
+use highwater_messages::{Lang, Locale};
 use highwater_protocol::BrokerId;
 use highwater_protocol::node_ids::NodeIds;
 use highwater_scenario::Settings;
 use highwater_scenario::library;
-use highwater_scene::diagram::{Drawing, PictureSize};
-use highwater_scene::draw::{Shape, Style};
 
 use crate::shapes;
 use crate::shapes::{defects, has_label, shapes};

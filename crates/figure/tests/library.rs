@@ -1,11 +1,11 @@
 //! Every scenario of the library as a figure: it can be watched, asked and switched, in both languages.
 
+use highwater_diagram::sketch::PictureSize;
+use highwater_diagram::sketch::travel::Freight;
 use highwater_figure::{Figure, Film, Palette, STYLE, Take};
-use highwater_phrase::Lang;
+use highwater_messages::Lang;
 use highwater_scenario::condition::{Claim, Condition};
 use highwater_scenario::{Settings, Subject, judge, library};
-use highwater_scene::sketch::PictureSize;
-use highwater_scene::sketch::travel::Freight;
 
 const WIDE: PictureSize = PictureSize { width: 768, height: 262 };
 const NARROW: PictureSize = PictureSize { width: 318, height: 280 };
@@ -172,8 +172,8 @@ fn every_number_and_record_can_be_asked_about() {
             assert!(!has_record || svg.contains("data-mark=\""), "{slug}, scene {scene}");
             for mark in svg.split("data-mark=\"").skip(1).filter_map(|rest| rest.split('"').next())
             {
-                let mark =
-                    highwater_scene::Mark::named(mark, figure.model().node_ids()).expect("a mark");
+                let mark = highwater_diagram::Mark::named(mark, figure.model().node_ids())
+                    .expect("a mark");
                 for lang in Lang::ALL {
                     let reason = take.why(scene, mark, lang).expect("a reason");
                     assert!((1..=3).contains(&reason.sentences.len()), "{slug}: {reason:?}");

@@ -10,7 +10,7 @@ mod moments;
 mod producer;
 mod reasons;
 mod sequence;
-#[path = "../../scene/tests/shapes/mod.rs"]
+#[path = "../../diagram/tests/shapes/mod.rs"]
 mod shapes;
 mod shown;
 mod warnings;

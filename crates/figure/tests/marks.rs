@@ -1,13 +1,13 @@
 //! Every scene of the library draws the marks of its focus, and no line crosses a label.
 
+use highwater_diagram::SceneSnapshot;
+use highwater_diagram::diagram::{Diagram, Drawing, PictureSize};
+use highwater_diagram::draw::{Shape, Style};
+use highwater_diagram::exchange::Request;
+use highwater_diagram::layout::Box4;
 use highwater_figure::{Figure, Take};
-use highwater_phrase::Lang;
+use highwater_messages::Lang;
 use highwater_scenario::{Settings, library};
-use highwater_scene::SceneSnapshot;
-use highwater_scene::diagram::{Diagram, Drawing, PictureSize};
-use highwater_scene::draw::{Shape, Style};
-use highwater_scene::exchange::Request;
-use highwater_scene::layout::Box4;
 use svgtypes::{SimplePathSegment, SimplifyingPathParser};
 
 use crate::shapes::{labels, overlap, shapes};

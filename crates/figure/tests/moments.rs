@@ -3,13 +3,13 @@
 use std::rc::Rc;
 
 use expect_test::expect;
+use highwater_diagram::sketch::PictureSize;
 use highwater_engine::event::{ElectedFrom, Fact};
 use highwater_figure::{Division, Figure};
-use highwater_phrase::Lang::En;
+use highwater_messages::Lang::En;
 use highwater_scenario::failures::Failure;
 use highwater_scenario::model::Scenario;
 use highwater_scenario::{Settings, library};
-use highwater_scene::sketch::PictureSize;
 
 const TWO_CRASHES: &str = "scenario playground\ncluster brokers=3 generation=elr\n\
     topic orders rf=3 min.insync.replicas=2\nconsume from 0\ntraffic 1/s\nuser-actions\nwait 2550ms\n\

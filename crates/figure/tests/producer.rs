@@ -1,7 +1,7 @@
 //! A crashed producer in the picture.
 
 use highwater_figure::{Figure, Film, Palette, STYLE};
-use highwater_phrase::Lang;
+use highwater_messages::Lang;
 use highwater_scenario::Settings;
 use highwater_scenario::library;
 

@@ -1,11 +1,11 @@
 //! The still picture of a scene has the labels that give its reason.
 
+use highwater_diagram::diagram::PictureSize;
 use highwater_engine::Node;
 use highwater_figure::{Figure, Take};
-use highwater_phrase::Lang;
+use highwater_messages::Lang;
 use highwater_protocol::BrokerId;
 use highwater_scenario::{Settings, library};
-use highwater_scene::diagram::PictureSize;
 
 use crate::shapes::{labels, overlap};
 

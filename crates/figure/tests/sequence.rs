@@ -1,7 +1,7 @@
 //! The Mermaid diagram of a figure.
 
 use highwater_figure::Figure;
-use highwater_phrase::Lang;
+use highwater_messages::Lang;
 use highwater_scenario::Settings;
 
 const CLUSTER: &str =

@@ -1,10 +1,10 @@
 //! `show` draws what captions are about, and picture files have a narrow layout.
 
+use highwater_diagram::diagram::PictureSize;
 use highwater_figure::{Figure, Film, Layout, Palette, STYLE, in_sentences};
-use highwater_phrase::Lang;
+use highwater_messages::Lang;
 use highwater_scenario::model::Scenario;
 use highwater_scenario::{Settings, library};
-use highwater_scene::diagram::PictureSize;
 
 use crate::shapes::labels;
 

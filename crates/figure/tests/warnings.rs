@@ -1,8 +1,8 @@
 //! An author is warned at the line that is wrong, and the suggested fix removes the warning.
 
-use highwater_answers::assessment::Measure;
+use highwater_assessment::assessment::Measure;
 use highwater_figure::Figure;
-use highwater_phrase::Lang;
+use highwater_messages::Lang;
 use highwater_scenario::settings::Setting;
 use highwater_scenario::{Settings, library};
 

@@ -8,7 +8,7 @@ use std::fs::{self, File};
 use std::io;
 use std::path::PathBuf;
 
-use highwater_kafka_text::checkpoint::{EpochLine, parse_epochs, parse_offsets};
+use highwater_kafka_output::checkpoint::{EpochLine, parse_epochs, parse_offsets};
 use highwater_protocol::Offset;
 
 use crate::failure::{LabFailure, LabResult};

@@ -123,7 +123,7 @@ fn record_cluster(scenario: &Scenario, timeline: &Timeline) -> Witness {
         if kafka.uses_zookeeper() || !last.brokers().iter().any(|it| it.has_process()) {
             Vec::new()
         } else {
-            let text = highwater_kafka_text::describe(last);
+            let text = highwater_kafka_output::describe(last);
             let lines = text.lines().filter(|line| !line.contains("Topic: __"));
             lines.map(str::to_owned).collect()
         };

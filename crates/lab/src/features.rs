@@ -1,6 +1,6 @@
 //! The feature levels of a real cluster: the levels that its disks are formatted with, and finalizing an upgrade.
 
-use highwater_kafka_text::commands;
+use highwater_kafka_output::commands;
 use highwater_protocol::KafkaVersion;
 
 use crate::clients::{Clients, Reply};

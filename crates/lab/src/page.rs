@@ -3,7 +3,7 @@
 use std::fmt::Write as _;
 use std::rc::Rc;
 
-use highwater_phrase::{Lang, site};
+use highwater_messages::{Lang, site};
 use highwater_protocol::KafkaVersion;
 use highwater_scenario::failures::Failure;
 use highwater_scenario::link::Link;
@@ -90,7 +90,7 @@ pub fn comparison(real: &Witness, engine: &Witness, others: &[&str]) -> String {
 
 fn escaped(text: &str) -> String {
     let mut html = String::new();
-    highwater_scene::svg::escape(&mut html, text);
+    highwater_diagram::svg::escape(&mut html, text);
     html
 }
 

@@ -1,12 +1,12 @@
 //! The smallest change of settings that would have avoided a loss or an outage, and its price.
 
-use highwater_answers::assessment::{self, Assessment, Details, Measure, Status, Undecided};
-use highwater_answers::changed::differing_settings;
-use highwater_answers::comparison::{Comparison, Length};
-use highwater_phrase::Lang;
-use highwater_phrase::assessment::{better_cells_differ, shortens_read_outage};
-use highwater_phrase::metadata;
-use highwater_phrase::playground::{self as words, Text};
+use highwater_assessment::assessment::{self, Assessment, Details, Measure, Status, Undecided};
+use highwater_assessment::changed::differing_settings;
+use highwater_assessment::comparison::{Comparison, Length};
+use highwater_messages::Lang;
+use highwater_messages::assessment::{better_cells_differ, shortens_read_outage};
+use highwater_messages::metadata;
+use highwater_messages::playground::{self as words, Text};
 use highwater_protocol::lag::Millis;
 use highwater_scenario::Settings;
 use highwater_scenario::model::Scenario;

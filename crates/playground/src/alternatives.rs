@@ -1,7 +1,7 @@
 //! The settings that a run can be compared with.
 
-use highwater_answers::changed::differing_settings;
-use highwater_phrase::Lang;
+use highwater_assessment::changed::differing_settings;
+use highwater_messages::Lang;
 use highwater_protocol::{Generation, KafkaVersion};
 use highwater_scenario::{Settings, Timeline};
 

@@ -2,13 +2,13 @@
 //!
 //! It depends only on the run and the position, so scrubbing to a position shows the same as playing to it.
 
-use highwater_answers::assessment::{Assessment, Measure};
-use highwater_answers::narration::{self, events_between};
+use highwater_assessment::assessment::{Assessment, Measure};
+use highwater_assessment::narration::{self, events_between};
 use highwater_engine::obstacle::Obstacle;
 use highwater_engine::{Category, Cluster, Event, EventId, Fact, Weight};
-use highwater_phrase::playground::Text;
-use highwater_phrase::status::{earlier, recovered};
-use highwater_phrase::{Label, Lang, Locale, Sentence, assessment, consumers, result, tell};
+use highwater_messages::playground::Text;
+use highwater_messages::status::{earlier, recovered};
+use highwater_messages::{Label, Lang, Locale, Sentence, assessment, consumers, result, tell};
 use highwater_protocol::lag::Millis;
 use highwater_scenario::Timeline;
 use highwater_scenario::availability::Availability;

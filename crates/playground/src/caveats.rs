@@ -1,12 +1,12 @@
 //! What a reader must know to draw the right conclusion from the score, the table and the grid.
 
-use highwater_answers::assessment::{Assessment, Measure};
+use highwater_assessment::assessment::{Assessment, Measure};
 use highwater_engine::capacity::Amount;
 use highwater_engine::idempotence::Idempotence;
 use highwater_engine::{Cluster, Fact};
-use highwater_phrase::capacity;
-use highwater_phrase::metadata;
-use highwater_phrase::{Lang, tradeoffs as words};
+use highwater_messages::capacity;
+use highwater_messages::metadata;
+use highwater_messages::{Lang, tradeoffs as words};
 use highwater_protocol::control::UncleanElection;
 use highwater_scenario::RunOutcome;
 use highwater_scenario::outcome::user_partitions;

@@ -2,8 +2,8 @@
 
 use highwater_engine::event::{ElectedFrom, RemovedBy};
 use highwater_engine::{Category, Cluster, Fact};
-use highwater_phrase::Lang;
-use highwater_phrase::playground::Text;
+use highwater_messages::Lang;
+use highwater_messages::playground::Text;
 use highwater_protocol::produce::Acks;
 use highwater_scenario::{Completion, Timeline};
 

@@ -4,11 +4,11 @@
 
 use std::fmt::Write;
 
-use highwater_answers::outcome::ack_latency;
+use highwater_assessment::outcome::ack_latency;
 use highwater_engine::Cluster;
 use highwater_engine::age::Unfinished;
 use highwater_engine::capacity::Amount;
-use highwater_phrase::{Label, Lang};
+use highwater_messages::{Label, Lang};
 use highwater_protocol::lag::Millis;
 use highwater_protocol::produce::Acks;
 use highwater_protocol::sorting::SharedSort;

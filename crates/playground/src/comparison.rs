@@ -5,9 +5,9 @@ mod sentence;
 use std::collections::BTreeSet;
 use std::rc::Rc;
 
-use highwater_answers::assessment::{Assessment, Harm};
-use highwater_answers::comparison::Comparison;
-use highwater_phrase::{Lang, tradeoffs};
+use highwater_assessment::assessment::{Assessment, Harm};
+use highwater_assessment::comparison::Comparison;
+use highwater_messages::{Lang, tradeoffs};
 use highwater_protocol::control::UncleanElection;
 use highwater_protocol::produce::Acks;
 use highwater_protocol::sorting::InsertAll;

@@ -1,7 +1,7 @@
 //! The line below each control: what its value buys, and what it costs.
 
-use highwater_answers::outcome::ack_latency;
-use highwater_phrase::{Lang, tradeoffs as words};
+use highwater_assessment::outcome::ack_latency;
+use highwater_messages::{Lang, tradeoffs as words};
 use highwater_protocol::leader::effective_min_isr;
 use highwater_protocol::produce::Acks;
 use highwater_scenario::Settings;

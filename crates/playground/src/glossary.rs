@@ -1,6 +1,6 @@
 //! The terms that explain themselves when they are pressed.
 
-use highwater_phrase::{Lang, glossary as words};
+use highwater_messages::{Lang, glossary as words};
 use highwater_protocol::sorting::SharedSort;
 
 /// An entry of the glossary.

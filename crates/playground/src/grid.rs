@@ -2,8 +2,8 @@
 
 use std::rc::Rc;
 
-use highwater_answers::assessment::Assessment;
-pub use highwater_answers::assessment::slider_position;
+use highwater_assessment::assessment::Assessment;
+pub use highwater_assessment::assessment::slider_position;
 use highwater_protocol::produce::Acks;
 use highwater_protocol::sorting::SharedSort;
 use highwater_protocol::{Generation, KafkaVersion};

@@ -3,7 +3,7 @@
 use highwater_engine::command::PairCommand;
 use highwater_engine::mirror::Site;
 use highwater_engine::{Node, PartitionId};
-use highwater_phrase::Lang;
+use highwater_messages::Lang;
 use highwater_protocol::KafkaVersion;
 use highwater_scenario::link::Link;
 use highwater_scenario::own_cluster::ClusterChange;

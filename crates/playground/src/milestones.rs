@@ -2,7 +2,7 @@
 
 use highwater_engine::event::IsrChangedBy;
 use highwater_engine::{Category, Event, EventId, Fact};
-use highwater_phrase::playground::Text;
+use highwater_messages::playground::Text;
 use highwater_protocol::lag::Millis;
 use highwater_scenario::Timeline;
 use highwater_scenario::outcome::is_data;

@@ -1,12 +1,12 @@
 //! A mirrored pair in the playground: which cluster is shown, its status, and what can be done to it.
 
-use highwater_answers::assessment::target_position;
+use highwater_assessment::assessment::target_position;
 use highwater_engine::command::PairCommand;
 use highwater_engine::mirror::Site;
 use highwater_engine::pair::{Clusters, MirrorState};
 use highwater_engine::{Command, Stop};
-use highwater_phrase::tell::Sentence;
-use highwater_phrase::{Lang, mirror as words};
+use highwater_messages::tell::Sentence;
+use highwater_messages::{Lang, mirror as words};
 use highwater_scenario::Timeline;
 use highwater_scenario::sweep::Position;
 

@@ -1,9 +1,9 @@
 //! "What would have prevented this?": the remedy whose replay does not have the run's worst harm.
 
-use highwater_answers::assessment::{Assessment, Details, Harm, Measure, ResultLine, Severity};
-use highwater_answers::changed::differing_settings;
-use highwater_answers::comparison::{Comparison, Length, Risk};
-use highwater_phrase::{Lang, moments as words};
+use highwater_assessment::assessment::{Assessment, Details, Harm, Measure, ResultLine, Severity};
+use highwater_assessment::changed::differing_settings;
+use highwater_assessment::comparison::{Comparison, Length, Risk};
+use highwater_messages::{Lang, moments as words};
 use highwater_scenario::settings::Setting;
 use highwater_scenario::{Settings, Timeline};
 use highwater_storyboard::cause::Cause;

@@ -5,7 +5,7 @@ mod captions;
 use std::ops::{Deref, DerefMut};
 
 use highwater_engine::mirror::Site;
-use highwater_phrase::Lang;
+use highwater_messages::Lang;
 use highwater_protocol::lag::Millis;
 use highwater_scenario::Timeline;
 use highwater_storyboard::Storyboard;

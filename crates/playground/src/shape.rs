@@ -1,7 +1,7 @@
 //! What the playground says about the shape of a cluster.
 
 use highwater_engine::{Cluster, Node};
-use highwater_phrase::{Lang, menus as words};
+use highwater_messages::{Lang, menus as words};
 use highwater_protocol::quorum::is_majority;
 use highwater_scenario::outcome::user_partitions;
 
@@ -14,7 +14,7 @@ pub fn summary(cluster: &Cluster, lang: Lang) -> String {
     };
     let size: u64 = cluster.deployment().capacity.0.preloads.values().sum();
     let partitions = match user_partitions(cluster).count() {
-        _ if size > 0 => highwater_phrase::capacity::size(size),
+        _ if size > 0 => highwater_messages::capacity::size(size),
         1 => words::one_partition(lang),
         count => words::partitions(lang, count),
     };

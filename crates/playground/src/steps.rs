@@ -1,7 +1,7 @@
 //! The next step that a result offers. A step is a failure and a position of the controls, so it is recognized
 //! however the user got there.
 
-use highwater_phrase::{Lang, result as words};
+use highwater_messages::{Lang, result as words};
 use highwater_protocol::KafkaVersion;
 use highwater_protocol::control::UncleanElection;
 use highwater_protocol::produce::Acks;

@@ -33,11 +33,11 @@ mod visited;
 
 use std::rc::Rc;
 
-use highwater_answers::assessment::ResultLine;
-use highwater_answers::searching::Searching;
+use highwater_assessment::assessment::ResultLine;
+use highwater_assessment::searching::Searching;
 use highwater_engine::PartitionId;
-use highwater_phrase::playground::Text;
-use highwater_phrase::{Label, Lang};
+use highwater_messages::playground::Text;
+use highwater_messages::{Label, Lang};
 use highwater_protocol::lag::Millis;
 use highwater_scenario::Settings;
 use highwater_scenario::Timeline;

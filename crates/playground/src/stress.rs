@@ -7,7 +7,7 @@ mod mix;
 use std::ops::Range;
 use std::rc::Rc;
 
-use highwater_answers::assessment::Assessment;
+use highwater_assessment::assessment::Assessment;
 use highwater_protocol::lag::Millis;
 use highwater_scenario::model::Scenario;
 use highwater_scenario::settings::{Scope, Setting};

@@ -2,7 +2,7 @@
 
 use std::ops::Range;
 
-use highwater_answers::assessment::{SLOW_ACK_MS, outage_periods};
+use highwater_assessment::assessment::{SLOW_ACK_MS, outage_periods};
 use highwater_engine::age::Unfinished;
 use highwater_engine::capacity::Amount;
 use highwater_engine::ledger::{Batch, ProduceOutcome};

@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use highwater_phrase::Lang;
+use highwater_messages::Lang;
 use highwater_playground::actions::client_menu;
 use highwater_scenario::Settings;
 use highwater_scenario::model::Scenario;

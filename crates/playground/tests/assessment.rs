@@ -2,10 +2,10 @@
 
 use std::rc::Rc;
 
-use highwater_answers::assessment::{Assessment, Measure, Unit};
-use highwater_answers::assumptions::Assumption;
-use highwater_answers::comparison::{Comparison, Risk};
-use highwater_phrase::Lang::En;
+use highwater_assessment::assessment::{Assessment, Measure, Unit};
+use highwater_assessment::assumptions::Assumption;
+use highwater_assessment::comparison::{Comparison, Risk};
+use highwater_messages::Lang::En;
 use highwater_playground::advice::recommend;
 use highwater_playground::status::{Status, StatusLine};
 use highwater_playground::strip;

@@ -3,8 +3,8 @@
 use std::rc::Rc;
 
 use highwater_engine::{Cluster, Node};
-use highwater_phrase::Lang;
-use highwater_phrase::playground::Text;
+use highwater_messages::Lang;
+use highwater_messages::playground::Text;
 use highwater_playground::actions::{Action, broker_menu, client_menu};
 use highwater_playground::caption::{Caption, Level, last_captioned};
 use highwater_playground::milestones::{self, Milestone};

@@ -2,9 +2,9 @@
 
 use std::rc::Rc;
 
-use highwater_answers::assessment::Assessment;
-use highwater_answers::changed::Change;
-use highwater_phrase::Lang::En;
+use highwater_assessment::assessment::Assessment;
+use highwater_assessment::changed::Change;
+use highwater_messages::Lang::En;
 use highwater_playground::caveats;
 use highwater_playground::comparison::{FailureResults, FailureScenario, baseline};
 use highwater_playground::stress::{Incidents, Request};

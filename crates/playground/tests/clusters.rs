@@ -5,7 +5,7 @@ use std::fmt::Write;
 use expect_test::expect_file;
 use highwater_engine::Node;
 use highwater_engine::idempotence::Idempotence;
-use highwater_phrase::Lang::{En, Ko};
+use highwater_messages::Lang::{En, Ko};
 use highwater_playground::actions::Action;
 use highwater_playground::intent::Intent;
 use highwater_playground::store::{Notice, Store, Which};

@@ -2,8 +2,8 @@
 
 use std::rc::Rc;
 
-use highwater_phrase::Lang::En;
-use highwater_phrase::Locale;
+use highwater_messages::Lang::En;
+use highwater_messages::Locale;
 use highwater_scenario::Settings;
 use highwater_scenario::failures::Failure;
 use highwater_scenario::model::Scenario;

@@ -3,7 +3,7 @@
 use std::rc::Rc;
 
 use highwater_engine::{Command, Node, PartitionId};
-use highwater_phrase::Lang::En;
+use highwater_messages::Lang::En;
 use highwater_playground::comparison::{FailureResults, FailureScenario, baseline};
 use highwater_protocol::BrokerId;
 use highwater_protocol::lag::Millis;

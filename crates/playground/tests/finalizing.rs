@@ -3,7 +3,7 @@
 use std::rc::Rc;
 
 use highwater_engine::PartitionId;
-use highwater_phrase::{Lang, Locale};
+use highwater_messages::{Lang, Locale};
 use highwater_playground::operations::Operations;
 use highwater_scenario::{Settings, Timeline, library};
 use highwater_storyboard::result::RunResult;

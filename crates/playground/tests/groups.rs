@@ -2,9 +2,9 @@
 
 use std::rc::Rc;
 
-use highwater_answers::changed::Change;
-use highwater_phrase::Lang::En;
-use highwater_phrase::Locale;
+use highwater_assessment::changed::Change;
+use highwater_messages::Lang::En;
+use highwater_messages::Locale;
 use highwater_playground::caption::{Caption, Level};
 use highwater_scenario::model::Scenario;
 use highwater_scenario::{Settings, Timeline, library};

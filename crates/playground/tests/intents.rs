@@ -3,7 +3,7 @@
 use highwater_engine::command::PairCommand;
 use highwater_engine::mirror::Site;
 use highwater_engine::{Command, Stop};
-use highwater_phrase::Lang::En;
+use highwater_messages::Lang::En;
 use highwater_playground::actions::Action;
 use highwater_playground::intent::Intent;
 use highwater_playground::playback::Motion;

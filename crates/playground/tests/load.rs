@@ -1,13 +1,13 @@
 //! A load together with a mirror, a group, tiered storage and the stress test.
 
-use highwater_answers::assessment::{Measure, coarse_duration};
-use highwater_answers::assumptions::Assumption;
-use highwater_answers::{narration, notices};
+use highwater_assessment::assessment::{Measure, coarse_duration};
+use highwater_assessment::assumptions::Assumption;
+use highwater_assessment::{narration, notices};
 use highwater_engine::capacity::{Amount, FastForward};
 use highwater_engine::command::PairCommand;
 use highwater_engine::mirror::Site;
 use highwater_engine::{Fact, Stop};
-use highwater_phrase::Lang::{En, Ko};
+use highwater_messages::Lang::{En, Ko};
 use highwater_playground::charts::Sample;
 use highwater_playground::intent::Intent;
 use highwater_playground::store::{Notice, Store};

@@ -2,10 +2,10 @@
 
 use std::rc::Rc;
 
-use highwater_answers::assessment::{Assessment, Severity};
-use highwater_answers::notices;
-use highwater_phrase::Lang::En;
-use highwater_phrase::Locale;
+use highwater_assessment::assessment::{Assessment, Severity};
+use highwater_assessment::notices;
+use highwater_messages::Lang::En;
+use highwater_messages::Locale;
 use highwater_playground::comparison::{FailureResult, FailureResults, FailureScenario};
 use highwater_playground::intent::Intent;
 use highwater_playground::stress::{self, Incidents, Mix};

@@ -2,11 +2,11 @@
 
 use std::rc::Rc;
 
-use highwater_answers::assessment::Assessment;
-use highwater_answers::changed::Change;
+use highwater_assessment::assessment::Assessment;
+use highwater_assessment::changed::Change;
 use highwater_engine::{Command, Node, PartitionId, Stop};
-use highwater_phrase::Lang;
-use highwater_phrase::playground::Text;
+use highwater_messages::Lang;
+use highwater_messages::playground::Text;
 use highwater_playground::actions::broker_menu;
 use highwater_playground::advice::{Recommendation, recommend};
 use highwater_playground::playback::{Motion, Pace, Playback, packets};

@@ -5,7 +5,7 @@ use std::rc::Rc;
 use expect_test::expect;
 use highwater_engine::idempotence::Idempotence;
 use highwater_engine::{Command, Node, PartitionId, Stop};
-use highwater_phrase::Lang;
+use highwater_messages::Lang;
 use highwater_playground::actions::{Action, MenuItem, broker_menu, consumer_menu};
 use highwater_playground::comparison::{FailureResult, FailureResults, FailureScenario};
 use highwater_playground::operations::Operations;

@@ -2,13 +2,13 @@
 
 use std::rc::Rc;
 
-use highwater_phrase::Lang;
+use highwater_diagram::SceneSnapshot;
+use highwater_diagram::diagram::{Diagram, PictureSize, Subject};
+use highwater_diagram::draw::Shape;
+use highwater_messages::Lang;
 use highwater_playground::playback::packet_shapes;
 use highwater_scenario::model::Scenario;
 use highwater_scenario::{Settings, Timeline};
-use highwater_scene::SceneSnapshot;
-use highwater_scene::diagram::{Diagram, PictureSize, Subject};
-use highwater_scene::draw::Shape;
 
 #[test]
 fn a_record_its_rejection_its_retry_and_its_ack_move_with_its_name() {

@@ -3,19 +3,19 @@
 use std::rc::Rc;
 
 use expect_test::expect_file;
-use highwater_answers::changed::Change;
-use highwater_phrase::Lang::En;
+use highwater_assessment::changed::Change;
+use highwater_diagram::SceneSnapshot;
+use highwater_diagram::diagram::{PictureSize, Subject};
+use highwater_diagram::model::{MembershipView, ProcessView};
+use highwater_diagram::stage::Stage;
+use highwater_diagram::svg::{self, PictureHead};
+use highwater_messages::Lang::En;
 use highwater_playground::alternatives::alternatives;
 use highwater_playground::comparison::{FailureResults, FailureScenario};
 use highwater_playground::steps::Step;
 use highwater_scenario::failures::Failure;
 use highwater_scenario::model::Scenario;
 use highwater_scenario::{Settings, Timeline, library};
-use highwater_scene::SceneSnapshot;
-use highwater_scene::diagram::{PictureSize, Subject};
-use highwater_scene::model::{MembershipView, ProcessView};
-use highwater_scene::stage::Stage;
-use highwater_scene::svg::{self, PictureHead};
 use highwater_storyboard::result::{RunResult, Side, write_state};
 
 /// Every step of one setting from 3 / 2 / all.

@@ -3,9 +3,9 @@
 use std::fmt::Write;
 
 use expect_test::expect_file;
-use highwater_answers::assessment::{Assessment, Measure};
+use highwater_assessment::assessment::{Assessment, Measure};
 use highwater_engine::{Node, PartitionId};
-use highwater_phrase::Lang::{En, Ko};
+use highwater_messages::Lang::{En, Ko};
 use highwater_playground::actions::Action;
 use highwater_playground::intent::Intent;
 use highwater_playground::steps::Step;

@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use highwater_phrase::Lang;
+use highwater_messages::Lang;
 use highwater_playground::actions::broker_menu;
 use highwater_playground::caption::{Caption, Level, last_captioned};
 use highwater_playground::milestones;

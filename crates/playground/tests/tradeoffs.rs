@@ -2,10 +2,10 @@
 
 use std::rc::Rc;
 
-use highwater_answers::assessment::Assessment;
-use highwater_answers::comparison::Comparison;
+use highwater_assessment::assessment::Assessment;
+use highwater_assessment::comparison::Comparison;
 use highwater_engine::{Fact, PartitionId};
-use highwater_phrase::Lang;
+use highwater_messages::Lang;
 use highwater_playground::charts::{self, Charts};
 use highwater_playground::comparison::{FailureResult, FailureResults, FailureScenario, baseline};
 use highwater_playground::costs::Costs;

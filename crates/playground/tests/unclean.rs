@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use highwater_answers::assessment::{Assessment, Setup};
+use highwater_assessment::assessment::{Assessment, Setup};
 use highwater_playground::stress::Incidents;
 use highwater_scenario::model::Scenario;
 use highwater_scenario::sweep::Position;

@@ -3,7 +3,7 @@
 use std::rc::Rc;
 
 use highwater_engine::{Cluster, PartitionId};
-use highwater_phrase::Lang;
+use highwater_messages::Lang;
 use highwater_playground::charts::latency_label;
 use highwater_playground::operations::Operations;
 use highwater_protocol::BrokerId;

@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 
 use highwater_figure::{Figure, Film, Palette, STYLE};
-use highwater_phrase::{Lang, pack};
+use highwater_messages::{Lang, pack};
 use highwater_raster::{Fonts, RasterError, Rasterizer};
 use highwater_scenario::Settings;
 use highwater_scenario::library;

@@ -32,7 +32,8 @@ pub fn failures(timeline: &Timeline) -> Vec<(u32, String)> {
 #[must_use]
 pub fn early_end(timeline: &Timeline) -> Option<(u32, String)> {
     let too_long = || {
-        let reason = highwater_answers::exhaustion::explain(timeline, highwater_phrase::Lang::En);
+        let reason =
+            highwater_assessment::exhaustion::explain(timeline, highwater_messages::Lang::En);
         format!("the run is too long. {}", reason.unwrap_or_default()).trim_end().to_owned()
     };
     match timeline.script_end() {

@@ -2,8 +2,8 @@
 
 use std::cell::RefCell;
 
-use highwater_answers::assessment::Assessment;
-use highwater_phrase::Lang;
+use highwater_assessment::assessment::Assessment;
+use highwater_messages::Lang;
 use highwater_playground::comparison::{FailureResult, FailureResults, FailureScenario, baseline};
 use highwater_playground::grid::slider_position;
 use highwater_protocol::produce::Acks;

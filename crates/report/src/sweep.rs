@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use highwater_answers::assessment::{Assessment, Setup};
+use highwater_assessment::assessment::{Assessment, Setup};
 use highwater_engine::start::ConfigError;
 use highwater_scenario::RunOutcome;
 use highwater_scenario::model::Scenario;

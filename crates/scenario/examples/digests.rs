@@ -1,7 +1,7 @@
 //! Writes the digests of the last state and of the events of each run: `scenarios/digests.txt` for the generations, and
 //! `tests/release-digests.txt` for releases.
 //!
-//! `digests.test.mjs` compares WebAssembly with both. What the runs do is pinned in the traces of `highwater-answers`.
+//! `digests.test.mjs` compares WebAssembly with both. What the runs do is pinned in the traces of `highwater-assessment`.
 
 use std::error::Error;
 use std::fmt::Write;

@@ -2,8 +2,8 @@
 
 use std::time::Duration;
 
-use highwater_kafka_text::paste::{MAX_BROKERS, MAX_PARTITIONS};
-use highwater_phrase::{Lang, grouped, snapshot as text};
+use highwater_kafka_output::paste::{MAX_BROKERS, MAX_PARTITIONS};
+use highwater_messages::{Lang, grouped, snapshot as text};
 
 use crate::Address;
 

@@ -3,7 +3,7 @@
 //! This crate is internal to Highwater.
 //!
 //! It sends only the read requests in `requests.rs`, to the given addresses and to the brokers that those advertise.
-//! It decides nothing about safety: the result is the file of `highwater_kafka_text::snapshot`.
+//! It decides nothing about safety: the result is the file of `highwater_kafka_output::snapshot`.
 
 mod address;
 mod cluster;

@@ -19,8 +19,8 @@ mod transaction;
 mod truncation;
 mod wording;
 
-use highwater_answers::assessment::{Assessment, Harm, Measure, OUTAGE_MS, Setup, WaitsFor};
-use highwater_answers::comparison::{Comparison, Difference, Weight};
+use highwater_assessment::assessment::{Assessment, Harm, Measure, OUTAGE_MS, Setup, WaitsFor};
+use highwater_assessment::comparison::{Comparison, Difference, Weight};
 use highwater_engine::event::ElectedFrom;
 use highwater_engine::mirror::Site;
 use highwater_engine::{Fact, PartitionId};

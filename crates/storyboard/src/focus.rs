@@ -3,6 +3,7 @@
 mod captions;
 mod timeouts;
 
+use highwater_diagram::focus::{Focus, RecordNote, Replicas, Requests};
 use highwater_engine::command::Stop;
 use highwater_engine::event::ElectedFrom;
 use highwater_engine::fact::RemovedBy;
@@ -11,7 +12,6 @@ use highwater_engine::verdict::Verdict;
 use highwater_engine::{Category, Fact, Node};
 use highwater_scenario::Timeline;
 use highwater_scenario::concept::{Concept, Detail};
-use highwater_scene::focus::{Focus, RecordNote, Replicas, Requests};
 
 use crate::cause::Question;
 use crate::moments::script::has_authored_moments;

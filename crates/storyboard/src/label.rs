@@ -1,12 +1,12 @@
 //! The few words and the colour with which a table shows one run.
 
-use highwater_answers::assessment::{
+use highwater_assessment::assessment::{
     Assessment, Harm, LONG_OUTAGE_MS, Measure, OUTAGE_MS, Status, Undecided,
 };
-pub use highwater_answers::assessment::{Severity, short_duration};
-use highwater_answers::comparison::Comparison;
-use highwater_phrase::playground::{Text, lost};
-use highwater_phrase::{
+pub use highwater_assessment::assessment::{Severity, short_duration};
+use highwater_assessment::comparison::Comparison;
+use highwater_messages::playground::{Text, lost};
+use highwater_messages::{
     Lang, assessment, capacity, consumers, menus, metadata, result, tradeoffs as words,
 };
 use highwater_scenario::failures::FailureClass;

@@ -8,11 +8,11 @@ mod statement;
 
 use std::rc::Rc;
 
+use highwater_diagram::diagram::Diagram;
 use highwater_engine::PartitionId;
-use highwater_phrase::{Lang, Locale, moments as words};
+use highwater_messages::{Lang, Locale, moments as words};
 use highwater_protocol::lag::Millis;
 use highwater_scenario::Timeline;
-use highwater_scene::diagram::Diagram;
 
 pub use crate::faults::BrokerFault;
 use crate::result::RunResult;

@@ -1,7 +1,7 @@
 //! What a reader has to know besides a result and its cause.
 
-use highwater_answers::{assumptions, exhaustion, notices, remarks};
-use highwater_phrase::{Lang, decisions};
+use highwater_assessment::{assumptions, exhaustion, notices, remarks};
+use highwater_messages::{Lang, decisions};
 use highwater_scenario::RunOutcome;
 
 use crate::Storyboard;

@@ -1,9 +1,9 @@
 //! The changes of settings that a cause depends on, and what each of them costs in other failures.
 
-use highwater_answers::assessment::slider_position;
+use highwater_assessment::assessment::slider_position;
 use highwater_engine::Fact;
 use highwater_engine::host::HostAction;
-use highwater_phrase::{Lang, moments as words};
+use highwater_messages::{Lang, moments as words};
 use highwater_protocol::produce::{Acks, admit};
 use highwater_protocol::{Generation, KafkaVersion};
 use highwater_scenario::outcome::user_partitions;

@@ -12,14 +12,14 @@ mod writes;
 
 use std::rc::Rc;
 
-use highwater_answers::assessment::{
+use highwater_assessment::assessment::{
     Assessment, Details, Measure, OUTAGE_MS, RecordsResult, ResultLine, Status,
 };
-use highwater_answers::changed::Change;
-use highwater_answers::comparison::{Comparison, Length};
+use highwater_assessment::changed::Change;
+use highwater_assessment::comparison::{Comparison, Length};
 use highwater_engine::pair::Clusters;
 use highwater_engine::{Category, Cluster, Fact, PartitionId};
-use highwater_phrase::{Lang, Locale, result as words};
+use highwater_messages::{Lang, Locale, result as words};
 use highwater_protocol::lag::Millis;
 use highwater_protocol::version::Rule;
 use highwater_scenario::{FrameCause, Timeline};

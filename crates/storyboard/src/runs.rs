@@ -9,16 +9,16 @@ mod text;
 use std::cell::OnceCell;
 use std::rc::Rc;
 
-use highwater_answers::assessment::Assessment;
-use highwater_answers::changed::Change;
-use highwater_answers::narration::events_between;
+use highwater_assessment::assessment::Assessment;
+use highwater_assessment::changed::Change;
+use highwater_assessment::narration::events_between;
+use highwater_diagram::focus::Focus;
 use highwater_engine::Event;
 use highwater_engine::mirror::Site;
 use highwater_protocol::lag::Millis;
 use highwater_scenario::model::Scenario;
 use highwater_scenario::settings::Scope;
 use highwater_scenario::{Direction, Settings, Timeline};
-use highwater_scene::focus::Focus;
 
 use crate::moments::Moments;
 use crate::result::{RunResult, Side};

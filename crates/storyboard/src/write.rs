@@ -3,15 +3,15 @@
 use std::ops::Range;
 use std::rc::Rc;
 
+use highwater_diagram::find_record;
 use highwater_engine::event::RemovedBy;
 use highwater_engine::ledger::{Batch, BatchId, ProduceOutcome};
 use highwater_engine::{Category, Cluster, Event, Fact, PartitionId};
-use highwater_phrase::record_label;
+use highwater_messages::record_label;
 use highwater_protocol::lag::Millis;
 use highwater_protocol::{BrokerId, BrokerSet, ErrorCode, Offset, RecordId};
 use highwater_scenario::Timeline;
 use highwater_scenario::outcome::is_data;
-use highwater_scene::find_record;
 
 /// A record of the producer, with the events of its batch.
 pub(crate) struct Write<'a> {

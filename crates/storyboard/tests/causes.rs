@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use highwater_phrase::Lang;
+use highwater_messages::Lang;
 use highwater_scenario::failures::Failure;
 use highwater_scenario::model::Scenario;
 use highwater_scenario::{Settings, Timeline, library};

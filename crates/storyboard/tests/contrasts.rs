@@ -4,7 +4,7 @@ use std::fmt::Write;
 use std::rc::Rc;
 
 use expect_test::expect_file;
-use highwater_phrase::{Lang, Locale};
+use highwater_messages::{Lang, Locale};
 use highwater_protocol::version::Rule;
 use highwater_scenario::{Timeline, conformance, library};
 use highwater_storyboard::cause::{Cause, Question};

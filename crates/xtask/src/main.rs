@@ -64,7 +64,7 @@ fn run(args: &Args) -> Result<()> {
         "tidy" => tidy::run(places),
         "size" => page::size(places),
         "lab" => run_package(places, "highwater-lab", &args.words),
-        "simulate" => run_package(places, "highwater-simulation", &args.words),
+        "simulate" => run_package(places, "highwater-random-tests", &args.words),
         _ => {
             println!("{}", args::USAGE);
             Ok(())

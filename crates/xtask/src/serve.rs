@@ -74,7 +74,7 @@ fn build_preview(places: &Places, programs: &Programs) -> Result<()> {
         let options = ["--target=web", "--no-typescript", "--out-dir"];
         child::run(programs.command("wasm-bindgen").args(options).arg(&folder).arg(module))?;
     }
-    let catalogs = ["run", "--quiet", "--package=highwater-words", "--"];
+    let catalogs = ["run", "--quiet", "--package=highwater-catalog", "--"];
     child::run(programs.command("cargo").args(catalogs).arg(folder.join("words")))?;
     let mut bundle = programs.command("tsx");
     child::run(

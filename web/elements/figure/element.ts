@@ -3,7 +3,7 @@
 import { type OpenError, type Outline, Player } from "wasm:player";
 
 import pictureCss from "../../../crates/figure/src/picture.css";
-import diagramCss from "../../../crates/scene/src/diagram.css";
+import diagramCss from "../../../crates/diagram/src/diagram.css";
 import { isPlayerLoaded, loadPlayer } from "./assets.ts";
 import controlsCss from "./controls.css";
 import { ancestors, button, element, oncePerFrame, styleSheet, whenPageLoaded } from "./dom.ts";

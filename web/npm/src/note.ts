@@ -2,7 +2,7 @@
 
 import { basename, extname } from "node:path";
 
-import words from "../../../crates/phrase/words/note/en.json" with { type: "json" };
+import words from "../../../crates/catalog/note/en.json" with { type: "json" };
 import { cleanDataUrls } from "../../publish/note/image-metadata.ts";
 import { describeProblem } from "../../publish/note/problems.ts";
 import { type Note, renderNote } from "../../publish/note/render.ts";

@@ -2,8 +2,8 @@
 
 import init, { installCatalog, Player } from "wasm:analysis";
 
-import en from "../../../crates/phrase/words/download/en.json";
-import ko from "../../../crates/phrase/words/download/ko.json";
+import en from "../../../crates/catalog/download/en.json";
+import ko from "../../../crates/catalog/download/ko.json";
 import { button, element } from "../../elements/figure/dom.ts";
 import type { Lang } from "../../publish/share/subject.ts";
 import { fetchCatalog, moduleOptions } from "../worker/assets.ts";

@@ -1,4 +1,4 @@
-// Plays the first failure on the loading screen. `crates/site/src/opening.rs` makes the film.
+// Plays the first failure on the loading screen. `crates/site-data/src/opening.rs` makes the film.
 
 import { FilmControls } from "./film-controls.ts";
 

@@ -1,7 +1,7 @@
 // The search field of the library and the manual. Its results take the place of the page's content.
 
-import en from "../../../crates/phrase/words/search/en.json";
-import ko from "../../../crates/phrase/words/search/ko.json";
+import en from "../../../crates/catalog/search/en.json";
+import ko from "../../../crates/catalog/search/ko.json";
 import { element } from "../../elements/figure/dom.ts";
 import type { Index, Result } from "../search/index.ts";
 import type * as SearchModule from "../search/main.ts";

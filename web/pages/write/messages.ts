@@ -1,9 +1,9 @@
 // The page's language and its texts.
 
-import referenceEn from "../../../crates/phrase/words/reference/en.json";
-import referenceKo from "../../../crates/phrase/words/reference/ko.json";
-import en from "../../../crates/phrase/words/write/en.json";
-import ko from "../../../crates/phrase/words/write/ko.json";
+import referenceEn from "../../../crates/catalog/reference/en.json";
+import referenceKo from "../../../crates/catalog/reference/ko.json";
+import en from "../../../crates/catalog/write/en.json";
+import ko from "../../../crates/catalog/write/ko.json";
 import { preferredLanguage } from "../shared/language.ts";
 
 export const lang = (new URLSearchParams(location.search).get("lang") ?? preferredLanguage()) === "ko" ? "ko" : "en";

@@ -1,6 +1,6 @@
 // What the renderer tells an author. The command and the Write page word it in their own language.
 
-import type en from "../../../crates/phrase/words/note/en.json";
+import type en from "../../../crates/catalog/note/en.json";
 
 export type ProblemKind = keyof typeof en.problems;
 

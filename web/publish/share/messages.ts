@@ -1,5 +1,5 @@
-import en from "../../../crates/phrase/words/share/en.json";
-import ko from "../../../crates/phrase/words/share/ko.json";
+import en from "../../../crates/catalog/share/en.json";
+import ko from "../../../crates/catalog/share/ko.json";
 import type { Lang } from "./subject.ts";
 
 export type Messages = typeof en;

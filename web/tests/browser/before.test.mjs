@@ -16,7 +16,7 @@ import { toEnd } from "./reader.mjs";
 const POLICY = "default-src 'self'; script-src 'self' 'wasm-unsafe-eval'; img-src 'self' data:";
 const { open } = useBrowser({ prefix: "/notes/highwater/", headers: { "content-security-policy": POLICY } });
 
-const fixture = (name) => fileURLToPath(new URL(`../../../crates/before/tests/${name}`, import.meta.url));
+const fixture = (name) => fileURLToPath(new URL(`../../../crates/cluster-check/tests/${name}`, import.meta.url));
 const read = (name) => readFileSync(fixture(`cases/${name}`), "utf8");
 const file = (name, text) => ({ name, mimeType: "text/plain", buffer: Buffer.from(text) });
 const headline = (page, hasText) => page.locator("#answer[aria-busy=false] .headline", { hasText }).waitFor();

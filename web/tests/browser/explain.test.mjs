@@ -9,7 +9,7 @@ import { useBrowser } from "./browser.mjs";
 
 const { open } = useBrowser({ prefix: "/notes/highwater/" });
 
-const example = (name) => readFile(new URL(`../../../crates/before/src/files/examples/${name}`, import.meta.url), "utf8");
+const example = (name) => readFile(new URL(`../../../crates/cluster-check/src/files/examples/${name}`, import.meta.url), "utf8");
 
 async function paste(t, text, options = {}) {
   const { page } = await open(t, { lang: "en", width: 1366, height: 768, ...options, path: "before.html", started: false });

@@ -60,7 +60,7 @@ test("the preview has a working playground without the site generator", async (t
   // The release's modules stand in for those that the command compiles.
   cpSync(join(process.env.HIGHWATER_CLI, "../../wasm-bindgen/release"), folder, { recursive: true });
   const options = { cwd: new URL("../..", import.meta.url), env: { ...process.env, TRUNK_STAGING_DIR: folder } };
-  execFileSync("cargo", ["run", "--quiet", "--package=highwater-words", "--", join(folder, "words")], options);
+  execFileSync("cargo", ["run", "--quiet", "--package=highwater-catalog", "--", join(folder, "words")], options);
   execFileSync(process.execPath, ["node_modules/.bin/tsx", "tooling/build/preview.ts"], options);
   const headers = { "highwater-preview": "1" };
   const prepare = (page) => page.context().route("**/preview/**", (route) => {

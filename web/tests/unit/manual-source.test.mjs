@@ -35,17 +35,17 @@ symlinkSync(NATIVE, join(folder, "bin/highwater"));
 
 /** The user's files that the examples name. */
 const FILES = {
-  "topics.txt": read("crates/before/tests/cases/bom.txt"),
+  "topics.txt": read("crates/cluster-check/tests/cases/bom.txt"),
   "quorum.txt": `NodeId LogEndOffset Lag LastFetchTimestamp LastCaughtUpTimestamp Status\n${["1 7 0 9000 9000 Leader", "2 7 0 9000 9000 Follower", "3 7 0 9000 9000 Follower"].join("\n")}\n`,
   "plan.json": '{"version":1,"partitions":[{"topic":"parcels","partition":0,"replicas":[2,1,3]}]}',
-  "compose.yaml": read("crates/before/src/files/examples/compose.yaml"),
+  "compose.yaml": read("crates/cluster-check/src/files/examples/compose.yaml"),
   "kafka-1/leader-epoch-checkpoint": "0\n2\n0 0\n1 120\n",
   "kafka-2/leader-epoch-checkpoint": "0\n3\n0 0\n1 120\n2 185\n",
-  "cluster.json": read("crates/before/tests/cases/snapshot-v1.json"),
-  "earlier.json": read("crates/before/tests/under-load/earlier.json"),
-  "later.json": read("crates/before/tests/under-load/later.json"),
+  "cluster.json": read("crates/cluster-check/tests/cases/snapshot-v1.json"),
+  "earlier.json": read("crates/cluster-check/tests/under-load/earlier.json"),
+  "later.json": read("crates/cluster-check/tests/under-load/later.json"),
   "move.json": '{"version":1,"partitions":[{"topic":"orders","partition":0,"replicas":[2,3,4]}]}',
-  "server.log": read("crates/before/src/files/examples/log.txt"),
+  "server.log": read("crates/cluster-check/src/files/examples/log.txt"),
   "mine.hw": read("web/tests/hosts/post.hw"),
 };
 for (const [name, text] of Object.entries(FILES)) {

@@ -18,7 +18,7 @@ const clusterCatalog = (lang: Lang) => `words/cluster-${lang}.txt`;
 
 export const catalogVersion = hash(LANGUAGES.flatMap((lang) => [clusterCatalog(lang), `words/${lang}.txt`]));
 
-const keys = readFileSync("../crates/phrase/words/keys.txt", "utf8").match(/^\w+/gm) ?? [];
+const keys = readFileSync("../crates/catalog/keys.txt", "utf8").match(/^\w+/gm) ?? [];
 
 /** The texts by their keys. A catalog has a line for each key. */
 export const catalogs = byLanguage((lang) => {

@@ -1,4 +1,4 @@
-// What `crates/site/src/data.rs` has computed for the pages.
+// What `crates/site-data/src/data.rs` has computed for the pages.
 
 import type { Entry } from "../../pages/search/entry.ts";
 import type { Lang } from "../../publish/share/subject.ts";

@@ -32,7 +32,7 @@ export function writeLearn(buildId: string): void {
     const parts = PARTS.map((name) => outline(`${lang}/${name}.html`));
     const translation = rootOf(path) + address("learn", otherLanguage(lang));
     const questions = outline(`${lang}/questions.html`);
-    const labels = JSON.parse(readFileSync(`../crates/phrase/words/learn/${lang}.json`, "utf8")) as object;
+    const labels = JSON.parse(readFileSync(`../crates/catalog/learn/${lang}.json`, "utf8")) as object;
     writePage(path, "learn", lang, { ...data[lang], buildId, parts, questions, labels, title: parts[0].heading, about: parts[0].lead, translation });
   }
 }

@@ -5,8 +5,8 @@ import { posix } from "node:path";
 import Slugger from "github-slugger";
 import MarkdownIt, { type Token } from "markdown-it";
 
-import en from "../../../crates/phrase/words/manual/en.json" with { type: "json" };
-import ko from "../../../crates/phrase/words/manual/ko.json" with { type: "json" };
+import en from "../../../crates/catalog/manual/en.json" with { type: "json" };
+import ko from "../../../crates/catalog/manual/ko.json" with { type: "json" };
 import type { Lang } from "../../publish/share/subject.ts";
 
 export const MESSAGES: Record<Lang, typeof en> = { en, ko };

@@ -2,8 +2,8 @@
 
 import type { IncomingMessage } from "node:http";
 
-import en from "../../../crates/phrase/words/serve/en.json" with { type: "json" };
-import ko from "../../../crates/phrase/words/serve/ko.json" with { type: "json" };
+import en from "../../../crates/catalog/serve/en.json" with { type: "json" };
+import ko from "../../../crates/catalog/serve/ko.json" with { type: "json" };
 import { liquid } from "../build/liquid.ts";
 
 export type Step = keyof typeof en.steps;

@@ -20,10 +20,10 @@ use std::rc::Rc;
 
 use gloo::render::{AnimationFrame, request_animation_frame};
 use gloo::timers::callback::Timeout;
-use highwater_phrase::pack;
+use highwater_messages::pack;
+use highwater_queries::answers::FromAnswers;
+use highwater_queries::explorer::FromExplorer;
 use highwater_scenario::link::Link;
-use highwater_wire::answers::FromAnswers;
-use highwater_wire::explorer::FromExplorer;
 use js_sys::futures::spawn_local;
 use web_sys::Element;
 use yew::prelude::*;

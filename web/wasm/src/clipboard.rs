@@ -1,6 +1,6 @@
 //! Buttons that copy the text before them.
 
-use highwater_phrase::{Lang, cluster as text};
+use highwater_messages::{Lang, cluster as text};
 use js_sys::futures::{JsFuture, spawn_local};
 use web_sys::Element;
 

@@ -13,7 +13,7 @@ mod page;
 mod picture;
 mod verdict;
 
-use highwater_phrase::Lang;
+use highwater_messages::Lang;
 
 /// A cluster with three racks, a lagging broker and a topic with one replica.
 pub const EXAMPLE: &str = include_str!("cluster/examples/cluster.txt");

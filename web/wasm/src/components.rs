@@ -76,7 +76,7 @@ pub(crate) use {
 use std::cell::{Ref, RefCell};
 use std::rc::Rc;
 
-use highwater_phrase::{Lang, Locale};
+use highwater_messages::{Lang, Locale};
 use yew::prelude::*;
 
 use crate::intent::Intent;

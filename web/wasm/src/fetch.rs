@@ -3,7 +3,7 @@
 //! Asking and waiting are two steps, so that several can be under way. Every failure is alike: there
 //! is no text.
 
-use highwater_phrase::{Lang, pack};
+use highwater_messages::{Lang, pack};
 use highwater_scenario::library::LibraryEntry;
 use js_sys::Promise;
 use js_sys::futures::JsFuture;

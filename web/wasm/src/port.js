@@ -1,7 +1,7 @@
 // A way to a program that is loaded by itself: through a worker, or, where the browser gives none, in
 // this thread.
 //
-// It passes messages on and tells which of the two it is. What they mean is said in Rust (`crates/wire`).
+// It passes messages on and tells which of the two it is. What they mean is said in Rust (`crates/queries`).
 
 const beside = (name) => new URL(name, document.baseURI).href;
 

@@ -3,7 +3,7 @@
 //! The only module that touches storage and history. In a sandboxed frame either can be forbidden;
 //! then there is nothing to remember, and nothing breaks.
 
-use highwater_phrase::Lang;
+use highwater_messages::Lang;
 use js_sys::Array;
 use wasm_bindgen::{JsCast, JsValue};
 use web_sys::History;

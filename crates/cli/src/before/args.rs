@@ -6,7 +6,7 @@ use std::path::PathBuf;
 use clap::ColorChoice;
 use clap::builder::BoolishValueParser;
 use highwater_args::{NameParser, generation};
-use highwater_before::EventKind;
+use highwater_cluster_check::EventKind;
 use highwater_protocol::Generation;
 use highwater_protocol::version::MetadataMode;
 

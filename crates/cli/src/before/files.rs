@@ -2,9 +2,9 @@
 
 use std::collections::BTreeMap;
 
-use highwater_before::files::Explanation;
-use highwater_before::{Harm, markdown};
-use highwater_phrase::files as text;
+use highwater_cluster_check::files::Explanation;
+use highwater_cluster_check::{Harm, markdown};
+use highwater_messages::files as text;
 
 use super::args::SharedArgs;
 use crate::outcome::CommandResult;

@@ -1,14 +1,14 @@
 //! What was found out, for programs.
 
-use highwater_answers::danger::Fault;
-use highwater_before::cluster::{Analysis, Report};
-use highwater_before::files::Explanation;
-use highwater_before::{Blow, Endurance, Remedy};
-use highwater_before::{
+use highwater_assessment::danger::Fault;
+use highwater_cluster_check::cluster::{Analysis, Report};
+use highwater_cluster_check::files::Explanation;
+use highwater_cluster_check::{Blow, Endurance, Remedy};
+use highwater_cluster_check::{
     Forecast, Incident, LostShare, Precaution, Prospect, Situation, Toll, words,
 };
 use highwater_engine::Stop;
-use highwater_phrase::Lang;
+use highwater_messages::Lang;
 use serde::{Serialize, Serializer};
 
 use crate::report::pretty;

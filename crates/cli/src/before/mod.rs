@@ -1,4 +1,4 @@
-//! `highwater before`: reads files or a cluster, and prints what `highwater-before` finds out about the cluster.
+//! `highwater before`: reads files or a cluster, and prints what `highwater-cluster-check` finds out about the cluster.
 
 mod args;
 mod files;
@@ -11,12 +11,12 @@ use std::path::Path;
 use std::time::{Duration, Instant};
 
 use clap::ColorChoice;
-use highwater_before::Objection;
-use highwater_before::cluster::{Analysis, CheckStatus, Error, Options, Progress, Report};
-use highwater_before::files::Input;
-use highwater_before::inputs::{AnalysisError, Checked, check};
-use highwater_before::markdown;
-use highwater_phrase::{Lang, checks};
+use highwater_cluster_check::Objection;
+use highwater_cluster_check::cluster::{Analysis, CheckStatus, Error, Options, Progress, Report};
+use highwater_cluster_check::files::Input;
+use highwater_cluster_check::inputs::{AnalysisError, Checked, check};
+use highwater_cluster_check::markdown;
+use highwater_messages::{Lang, checks};
 
 use crate::outcome::{CommandResult, Exit};
 use crate::output::ProgressLine;

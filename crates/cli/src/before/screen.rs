@@ -1,8 +1,8 @@
 //! Fits the verdict, the checks and the next action on one screen.
 
 use anstyle::{AnsiColor, Style};
-use highwater_before::cluster::{Check, CheckStatus, Report};
-use highwater_phrase::{Lang, checks as text};
+use highwater_cluster_check::cluster::{Check, CheckStatus, Report};
+use highwater_messages::{Lang, checks as text};
 use textwrap::{Options, WordSeparator, WordSplitter};
 use unicode_width::UnicodeWidthStr;
 

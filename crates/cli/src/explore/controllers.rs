@@ -1,7 +1,7 @@
 //! How many controllers may fail, in a sentence or two.
 
 use highwater_explorer::quorum::{QuorumStep, tolerated_failures};
-use highwater_phrase::{Lang, cli};
+use highwater_messages::{Lang, cli};
 
 use crate::outcome::CommandResult;
 

@@ -5,12 +5,12 @@ use std::collections::BTreeMap;
 use highwater_explorer::kafka::{Disturbance, Guard, Settings};
 use highwater_explorer::search::{Budget, FaultKind, FaultLimits, Progress};
 use highwater_explorer::session::{SearchAnswer, SearchRequest};
-use highwater_phrase::Locale;
-use highwater_phrase::{Lang, operator};
+use highwater_messages::Locale;
+use highwater_messages::{Lang, operator};
 use highwater_protocol::BrokerId;
 use highwater_protocol::control::UncleanElection;
 use highwater_protocol::node_ids::NodeIds;
-use highwater_wire::explorer::ProgressFields;
+use highwater_queries::explorer::ProgressFields;
 use serde::Serialize;
 
 use super::{Explored, told};

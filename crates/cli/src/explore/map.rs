@@ -6,7 +6,7 @@ use std::num::NonZeroUsize;
 
 use highwater_explorer::kafka::Settings;
 use highwater_explorer::map::{CellSearch, MapBounds, MapCell, MapPlace, Measure};
-use highwater_phrase::{Lang, cli, schedule};
+use highwater_messages::{Lang, cli, schedule};
 use highwater_protocol::control::UncleanElection;
 use serde::Serialize;
 

@@ -7,8 +7,8 @@ use highwater_explorer::search::{Budget, FaultKind, FaultLimits, Progress};
 use highwater_explorer::session::{
     KafkaRequest, ReferenceRequest, SearchAnswer, SearchRequest, StepLine, Violation,
 };
-use highwater_phrase::Locale;
-use highwater_phrase::{Lang, cli, grouped, operator, schedule};
+use highwater_messages::Locale;
+use highwater_messages::{Lang, cli, grouped, operator, schedule};
 use highwater_protocol::control::UncleanElection;
 use unicode_width::UnicodeWidthStr;
 

@@ -1,9 +1,9 @@
 //! Recognizes a file that is meant for another command.
 
 use highwater_input::is_log;
-use highwater_kafka_text::Wanted;
-use highwater_kafka_text::described::Limit;
-use highwater_kafka_text::paste::blocks::{self, Block, Input};
+use highwater_kafka_output::Wanted;
+use highwater_kafka_output::described::Limit;
+use highwater_kafka_output::paste::blocks::{self, Block, Input};
 use highwater_scenario::block::line_of;
 
 use super::shell_word;

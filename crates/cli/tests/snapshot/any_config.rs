@@ -2,7 +2,7 @@
 
 use std::path::Path;
 
-use highwater_phrase::Lang;
+use highwater_messages::Lang;
 use highwater_snapshot::ClientConfig;
 
 /// `store` is a file to write. Returns whether the bytes are valid as properties, as a trust store and as a key store.

@@ -4,7 +4,7 @@ use std::rc::Rc;
 
 use highwater_editor::{Document, FigureEdit, as_figure, draft, edit_figure};
 use highwater_figure::{Division, Figure};
-use highwater_phrase::Lang;
+use highwater_messages::Lang;
 use highwater_scenario::availability::Service;
 use highwater_scenario::failures::Failure;
 use highwater_scenario::model::Scenario;

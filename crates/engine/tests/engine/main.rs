@@ -1,4 +1,4 @@
-//! Tests of the engine from outside: stories, and the ISR in time. Random runs are in `highwater-simulation`.
+//! Tests of the engine from outside: stories, and the ISR in time. Random runs are in `highwater-random-tests`.
 
 mod disks;
 mod elections;

@@ -2,14 +2,14 @@
 
 use std::fmt::Write;
 
-use highwater_answers::assessment::ResultLine;
-use highwater_phrase::{Lang, result as words};
-use highwater_scene::diagram::{Added, Diagram, PictureSize, text_width};
-use highwater_scene::draw::{Shape, Style};
-use highwater_scene::sketch::lines;
-use highwater_scene::sketch::travel::Flight;
-use highwater_scene::stage::{HEADING, Stage};
-use highwater_scene::{SceneSnapshot, svg};
+use highwater_assessment::assessment::ResultLine;
+use highwater_diagram::diagram::{Added, Diagram, PictureSize, text_width};
+use highwater_diagram::draw::{Shape, Style};
+use highwater_diagram::sketch::lines;
+use highwater_diagram::sketch::travel::Flight;
+use highwater_diagram::stage::{HEADING, Stage};
+use highwater_diagram::{SceneSnapshot, svg};
+use highwater_messages::{Lang, result as words};
 use highwater_storyboard::label::Severity;
 use highwater_storyboard::moments::RunMoment;
 use highwater_storyboard::result::availability;

@@ -2,7 +2,7 @@
 
 use std::fmt::{self, Write};
 
-use highwater_scene::sketch::travel::Flight;
+use highwater_diagram::sketch::travel::Flight;
 
 use super::{FilmWriter, TRAVEL_MS, root};
 use crate::presentation::StyleSheet;

@@ -1,7 +1,7 @@
 //! The dimensions of a picture file.
 
-use highwater_phrase::Lang;
-use highwater_scene::sketch::PictureSize;
+use highwater_diagram::sketch::PictureSize;
+use highwater_messages::Lang;
 
 use crate::Figure;
 

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use highwater_scene::svg::escape;
+use highwater_diagram::svg::escape;
 
 use super::tokens;
 use crate::STYLE;

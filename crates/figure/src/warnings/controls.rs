@@ -2,11 +2,11 @@
 
 use std::rc::Rc;
 
-use highwater_answers::assessment::Measure;
-use highwater_answers::comparison::{Comparison, NotComparable};
-use highwater_answers::notices;
+use highwater_assessment::assessment::Measure;
+use highwater_assessment::comparison::{Comparison, NotComparable};
+use highwater_assessment::notices;
 use highwater_engine::ledger::ProduceOutcome;
-use highwater_phrase::{Lang, author};
+use highwater_messages::{Lang, author};
 use highwater_scenario::budget::WORK_MAX;
 use highwater_scenario::condition::Claim;
 use highwater_scenario::roles::{Guard, TemplateKind};

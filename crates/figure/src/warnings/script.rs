@@ -1,9 +1,9 @@
 //! The lines of a script that did not do what they say.
 
-use highwater_answers::notices;
+use highwater_assessment::notices;
 use highwater_engine::event::Fact;
 use highwater_engine::{Command, Refusal};
-use highwater_phrase::{Lang, Locale, author};
+use highwater_messages::{Lang, Locale, author};
 use highwater_scenario::condition::Claim;
 use highwater_scenario::roles::TemplateKind;
 use highwater_scenario::{Action, Deviation, DeviationKind, Held, ScriptEnd, Timeline};

@@ -2,7 +2,7 @@
 
 use highwater_engine::event::{ElectedFrom, Fact};
 use highwater_engine::{Command, Node};
-use highwater_phrase::{Lang, Locale, author};
+use highwater_messages::{Lang, Locale, author};
 use highwater_scenario::captions::value_name;
 use highwater_scenario::roles::TemplateKind;
 use highwater_scenario::run::Executed;

@@ -3,8 +3,8 @@
 use std::cmp::Ordering;
 use std::rc::Rc;
 
-use highwater_answers::assessment::{Measure, times_differ};
-use highwater_answers::comparison::Comparison;
+use highwater_assessment::assessment::{Measure, times_differ};
+use highwater_assessment::comparison::Comparison;
 use highwater_lab::totals::{Period, Totals};
 use highwater_lab::witness::Witness;
 use highwater_playground::comparison::{FailureScenario, baseline};

@@ -4,8 +4,8 @@ use highwater_engine::application::ApplicationCommand;
 use highwater_engine::group::GroupConfig;
 use highwater_engine::traffic::{Partitioning, TrafficPlan};
 use highwater_engine::{Cluster, Command, Node, PartitionId, Stop};
-use highwater_phrase::outcome::duration;
-use highwater_phrase::{Label, Lang, Locale, menus as words};
+use highwater_messages::outcome::duration;
+use highwater_messages::{Label, Lang, Locale, menus as words};
 use highwater_protocol::lag::Millis;
 use highwater_scenario::own_cluster::default_group;
 

@@ -2,7 +2,7 @@
 
 use highwater_engine::Command;
 use highwater_engine::host::HostAction;
-use highwater_phrase::{Lang, menus as words};
+use highwater_messages::{Lang, menus as words};
 
 use super::{Action, MenuItem};
 

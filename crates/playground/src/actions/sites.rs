@@ -1,7 +1,7 @@
 //! What can be done to a whole rack, with its controllers.
 
 use highwater_engine::{Cluster, Command, Node, Stop};
-use highwater_phrase::{Lang, menus as words};
+use highwater_messages::{Lang, menus as words};
 use highwater_protocol::BrokerId;
 use highwater_protocol::control::RackId;
 use highwater_scenario::roles::{BrokerRef, Selector, Template, TemplateKind};

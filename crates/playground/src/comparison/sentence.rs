@@ -1,10 +1,10 @@
 //! What settings survive, gain and cost over all failures.
 
-use highwater_answers::assessment::{Details, Measure};
-use highwater_answers::changed::differing_settings;
-use highwater_answers::comparison::Comparison;
-use highwater_phrase::metadata;
-use highwater_phrase::{Lang, assessment, capacity, result, step, tradeoffs as words};
+use highwater_assessment::assessment::{Details, Measure};
+use highwater_assessment::changed::differing_settings;
+use highwater_assessment::comparison::Comparison;
+use highwater_messages::metadata;
+use highwater_messages::{Lang, assessment, capacity, result, step, tradeoffs as words};
 use highwater_scenario::failures::FailureClass;
 
 use super::{FailureResults, Row};
@@ -117,7 +117,7 @@ impl FailureResults<'_> {
             commits.map(|it| words::commits_lost(lang, it)),
             races.map(|failures| metadata::races(lang, failures)),
             open.map(|it| words::no_verdict(lang, it)),
-            self.healthy.cell.outcome.mirror.map(|_| highwater_phrase::mirror::source_only(lang)),
+            self.healthy.cell.outcome.mirror.map(|_| highwater_messages::mirror::source_only(lang)),
         ];
         sentences.into_iter().flatten().collect::<Vec<_>>().join(" ")
     }

@@ -1,8 +1,8 @@
 //! Operations on the whole cluster: adding and retiring a broker, and creating a topic.
 
 use highwater_engine::{Command, PartitionId, Refusal};
-use highwater_kafka_text::commands;
-use highwater_phrase::{Locale, capacity as words};
+use highwater_kafka_output::commands;
+use highwater_messages::{Locale, capacity as words};
 use highwater_protocol::BrokerId;
 use highwater_scenario::own_cluster::NEW_TOPIC;
 use highwater_scenario::settings::READER_BROKERS_MAX;

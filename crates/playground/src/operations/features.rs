@@ -1,7 +1,7 @@
 //! Finalizing an upgrade, and the precaution that keeps the inherited minimum.
 
 use highwater_engine::Command;
-use highwater_phrase::releases as words;
+use highwater_messages::releases as words;
 
 use super::{Operation, Operations};
 

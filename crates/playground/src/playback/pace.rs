@@ -1,9 +1,9 @@
 //! How fast simulated time passes, and where playback pauses.
 
-use highwater_answers::narration;
+use highwater_assessment::narration;
 use highwater_engine::{Category, Weight};
-use highwater_phrase::Lang;
-use highwater_phrase::capacity::LONG_MS;
+use highwater_messages::Lang;
+use highwater_messages::capacity::LONG_MS;
 use highwater_protocol::lag::Millis;
 use highwater_scenario::recording::FrameCause;
 use highwater_scenario::{Direction, Timeline};

@@ -2,17 +2,17 @@
 
 use std::cmp::Reverse;
 
+use highwater_diagram::diagram::{Drawing, PacketLook};
+use highwater_diagram::draw::Shape;
+use highwater_diagram::sketch::travel::News;
 use highwater_engine::network::{InFlight, Message};
 use highwater_engine::{Cluster, Event, Fact, Node, PartitionId};
-use highwater_phrase::picture::{self, Term};
-use highwater_phrase::{Lang, record_label};
+use highwater_messages::picture::{self, Term};
+use highwater_messages::{Lang, record_label};
 use highwater_protocol::RecordId;
 use highwater_protocol::lag::Millis;
 use highwater_protocol::sorting::SharedSort;
 use highwater_scenario::Timeline;
-use highwater_scene::diagram::{Drawing, PacketLook};
-use highwater_scene::draw::Shape;
-use highwater_scene::sketch::travel::News;
 use highwater_storyboard::moments::hop;
 
 /// The events within one network hop from now.

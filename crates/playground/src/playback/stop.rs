@@ -1,6 +1,6 @@
 //! How playback gets to a moment, and how long it holds there. A moment's sentences are shown during both.
 
-use highwater_phrase::capacity::LONG_MS;
+use highwater_messages::capacity::LONG_MS;
 use highwater_protocol::lag::Millis;
 use highwater_scenario::Timeline;
 use highwater_storyboard::moments::{LOOK_MS, Moment, hop};

@@ -3,7 +3,7 @@
 use std::cell::RefCell;
 use std::rc::Rc;
 
-use highwater_phrase::Lang;
+use highwater_messages::Lang;
 
 use super::Runs;
 use crate::caption::{self, Caption, Level};

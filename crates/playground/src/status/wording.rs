@@ -3,9 +3,9 @@
 use highwater_engine::Cluster;
 use highwater_engine::capacity::CatchUp;
 use highwater_engine::traffic::{BlockCause, Slowdown};
-use highwater_phrase::metadata;
-use highwater_phrase::tiers;
-use highwater_phrase::{Lang, Locale, Sentence, capacity, status as words};
+use highwater_messages::metadata;
+use highwater_messages::tiers;
+use highwater_messages::{Lang, Locale, Sentence, capacity, status as words};
 
 use super::{Status, StatusLine};
 use crate::caveats;

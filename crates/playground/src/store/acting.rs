@@ -1,7 +1,7 @@
 //! Doing something to the cluster: every act makes a branch, nothing is lost.
 
 use highwater_engine::{Command, Refusal};
-use highwater_phrase::playground::Text;
+use highwater_messages::playground::Text;
 use highwater_scenario::history;
 use highwater_scenario::model::Scenario;
 use highwater_scenario::recording::{Frame, FrameCause};

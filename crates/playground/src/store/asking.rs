@@ -3,11 +3,11 @@
 //! Here it is only decided which question and which answer stand; what they mean is the answers'.
 
 use highwater_engine::mirror::Site;
-use highwater_wire::answers::ABOUT_TARGET;
+use highwater_queries::answers::ABOUT_TARGET;
 use std::rc::Rc;
 
-use highwater_phrase::Lang;
-use highwater_wire::answers::{Answered, FromAnswers, Request};
+use highwater_messages::Lang;
+use highwater_queries::answers::{Answered, FromAnswers, Request};
 
 use super::Store;
 use crate::intent::Panel;
@@ -121,7 +121,7 @@ impl Store {
             .filter(|_| state.is_forgotten(batch.partition))
             .map(|(event, _)| *event);
         let question = match batch.lost_in.or(metadata_lost) {
-            Some(event) => highwater_wire::answers::why_event(event.0),
+            Some(event) => highwater_queries::answers::why_event(event.0),
             None => format!("record {}", state.ledger().record_name(batch.first)),
         };
         self.ask(question.into());

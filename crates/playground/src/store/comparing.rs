@@ -2,8 +2,8 @@
 
 use std::rc::Rc;
 
-use highwater_answers::changed::Change;
-use highwater_phrase::playground::Text;
+use highwater_assessment::changed::Change;
+use highwater_messages::playground::Text;
 use highwater_scenario::failures::{Failure, HEALTHY};
 use highwater_scenario::{Settings, Timeline};
 use highwater_storyboard::runs::Before;

@@ -4,12 +4,12 @@ use std::cell::OnceCell;
 use std::mem;
 use std::rc::Rc;
 
-use highwater_answers::assessment::Assessment;
+use highwater_assessment::assessment::Assessment;
+use highwater_diagram::diagram::Subject;
 use highwater_protocol::lag::Millis;
 use highwater_scenario::failures::{Failure, HEALTHY};
 use highwater_scenario::history;
 use highwater_scenario::model::Scenario;
-use highwater_scene::diagram::Subject;
 use highwater_storyboard::faults::has_fault;
 
 use super::grid::EXAMPLE;
@@ -102,7 +102,7 @@ impl Derived {
             course: if run.is_live() {
                 Vec::new()
             } else {
-                highwater_scene::course(run.last().config(), run.events())
+                highwater_diagram::course(run.last().config(), run.events())
             },
             stops: Default::default(),
         }

@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use highwater_answers::assessment::Assessment;
+use highwater_assessment::assessment::Assessment;
 use highwater_scenario::Settings;
 use highwater_scenario::model::Scenario;
 use highwater_scenario::settings::Setting;

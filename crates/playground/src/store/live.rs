@@ -1,6 +1,6 @@
 //! Playback of a run whose traffic keeps going.
 
-use highwater_phrase::playground::Text;
+use highwater_messages::playground::Text;
 use highwater_protocol::lag::Millis;
 use highwater_scenario::failures;
 

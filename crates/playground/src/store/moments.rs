@@ -1,11 +1,11 @@
 //! The moment that is shown, going from one to another, and Why?.
 
+use highwater_diagram::sequence::{Entry, Sequence};
 use highwater_engine::broker::Broker;
-use highwater_phrase::{Locale, result as words};
+use highwater_messages::{Locale, result as words};
+use highwater_queries::answers::why_event;
 use highwater_scenario::Direction;
-use highwater_scene::sequence::{Entry, Sequence};
 use highwater_storyboard::moments::{Moment, MomentKind, Moments};
-use highwater_wire::answers::why_event;
 
 use super::{Store, Which};
 use crate::playback::{Motion, Stop};

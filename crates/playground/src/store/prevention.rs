@@ -1,6 +1,6 @@
 //! Asking what would have prevented the harm of a single run. The worker replays the remedies.
 
-use highwater_answers::changed::differing_settings;
+use highwater_assessment::changed::differing_settings;
 use highwater_scenario::Settings;
 use highwater_storyboard::remedies::{Remedy, remedies};
 

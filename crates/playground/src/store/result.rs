@@ -1,7 +1,7 @@
 //! Playing a run up to its result, and what that result says.
 
-use highwater_answers::assessment::ResultLine;
-use highwater_phrase::{moments, result as words};
+use highwater_assessment::assessment::ResultLine;
+use highwater_messages::{moments, result as words};
 use highwater_protocol::KafkaVersion;
 use highwater_storyboard::cause::{DecisionKind, Question};
 use highwater_storyboard::label::Severity;

@@ -2,20 +2,20 @@
 
 use std::rc::Rc;
 
-use highwater_answers::found::{with_captions, with_healed_links};
-use highwater_answers::searching::{FAULTS_MAX, SearchStage, Searching, Under, step_caption};
+use highwater_assessment::found::{with_captions, with_healed_links};
+use highwater_assessment::searching::{FAULTS_MAX, SearchStage, Searching, Under, step_caption};
 use highwater_explorer::kafka::Forbidden;
 use highwater_explorer::map::MapBounds;
-use highwater_phrase::Locale;
+use highwater_messages::Locale;
 use highwater_protocol::KafkaVersion;
 use highwater_protocol::control::UncleanElection;
 use highwater_protocol::node_ids::NodeIds;
+use highwater_queries::SearchButton;
+use highwater_queries::explorer::{Finding, Search};
 use highwater_scenario::Settings;
 use highwater_scenario::failures::HEALTHY;
 use highwater_scenario::renumber::first_partition_ids;
 use highwater_scenario::settings::Setting;
-use highwater_wire::SearchButton;
-use highwater_wire::explorer::{Finding, Search};
 
 use super::Store;
 use crate::intent::{Panel, SearchWish};
@@ -64,7 +64,7 @@ impl Store {
     /// Takes a reply of the explorer, which came so many ms after the start.
     pub fn hear_search(
         &mut self,
-        reply: Result<highwater_wire::explorer::FromExplorer, String>,
+        reply: Result<highwater_queries::explorer::FromExplorer, String>,
         ms: u64,
     ) {
         self.searching.hear(reply, ms);

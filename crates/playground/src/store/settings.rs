@@ -2,7 +2,7 @@
 
 use highwater_engine::Refusal;
 use highwater_engine::config::ClusterConfig;
-use highwater_phrase::playground::Text;
+use highwater_messages::playground::Text;
 use highwater_protocol::KafkaVersion;
 use highwater_protocol::produce::Acks;
 use highwater_scenario::own_cluster::ClusterChange;

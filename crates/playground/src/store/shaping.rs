@@ -3,7 +3,7 @@
 use std::mem::{Discriminant, discriminant};
 use std::rc::Rc;
 
-use highwater_phrase::playground::Text;
+use highwater_messages::playground::Text;
 use highwater_scenario::failures::{Failure, HEALTHY};
 use highwater_scenario::model::Scenario;
 use highwater_scenario::own_cluster::{ChangedCluster, ClusterChange, ClusterShape, Load};

@@ -1,13 +1,13 @@
 //! How the picture is drawn, and how much room it needs.
 
-use highwater_answers::assessment::ResultLine;
+use highwater_assessment::assessment::ResultLine;
+use highwater_diagram::diagram::{Diagram, PictureSize, Subject, has_room_for_logs};
+use highwater_diagram::focus::{Focus, Replicas};
+use highwater_diagram::stage::{OFFSET_SLIDER, Stage};
+use highwater_diagram::{SceneSnapshot, View};
 use highwater_engine::PartitionId;
 use highwater_scenario::outcome::user_partitions;
 use highwater_scenario::{Settings, Timeline};
-use highwater_scene::diagram::{Diagram, PictureSize, Subject, has_room_for_logs};
-use highwater_scene::focus::{Focus, Replicas};
-use highwater_scene::stage::{OFFSET_SLIDER, Stage};
-use highwater_scene::{SceneSnapshot, View};
 use highwater_storyboard::moments::MomentKind;
 use highwater_storyboard::result::{RunResult, write_state};
 use highwater_storyboard::runs::{self, recent_events};

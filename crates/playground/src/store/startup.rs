@@ -1,6 +1,6 @@
 //! What the address, the browser and the loading screen give the page at its start.
 
-use highwater_phrase::Lang;
+use highwater_messages::Lang;
 use highwater_scenario::link::Link;
 
 use crate::playback::Motion;

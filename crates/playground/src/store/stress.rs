@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use highwater_phrase::tradeoffs as words;
+use highwater_messages::tradeoffs as words;
 use highwater_scenario::Text;
 use highwater_scenario::link::{Link, OWN_TEXT};
 use highwater_scenario::model::Scenario;

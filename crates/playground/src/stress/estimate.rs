@@ -2,8 +2,8 @@
 
 #![expect(clippy::float_arithmetic, reason = "statistics about runs do not affect any run")]
 
-use highwater_phrase::outcome::duration;
-use highwater_phrase::{Lang, capacity, grouped, tradeoffs};
+use highwater_messages::outcome::duration;
+use highwater_messages::{Lang, capacity, grouped, tradeoffs};
 use highwater_protocol::lag::Millis;
 
 use super::Trial;

@@ -6,7 +6,7 @@ use std::ops::Range;
 use highwater_engine::digest::StableHasher;
 use highwater_engine::traffic::Traffic;
 use highwater_engine::{Command, PartitionId, Stop};
-use highwater_phrase::{Lang, capacity};
+use highwater_messages::{Lang, capacity};
 use highwater_protocol::lag::Millis;
 use highwater_protocol::produce::Acks;
 use highwater_protocol::sorting::SharedSort;

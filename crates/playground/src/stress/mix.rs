@@ -1,6 +1,6 @@
 //! Which faults the incidents are made of.
 
-use highwater_phrase::{Lang, tradeoffs as words};
+use highwater_messages::{Lang, tradeoffs as words};
 use highwater_scenario::near;
 use serde::{Deserialize, Serialize};
 

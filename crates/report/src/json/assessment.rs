@@ -2,8 +2,8 @@
 
 use std::collections::BTreeMap;
 
-use highwater_answers::assessment::{Assessment, Harm, Measure, Status, Undecided, Value};
-use highwater_phrase::Lang;
+use highwater_assessment::assessment::{Assessment, Harm, Measure, Status, Undecided, Value};
+use highwater_messages::Lang;
 use highwater_protocol::sorting::InsertAll;
 use serde::{Serialize, Serializer};
 

@@ -10,7 +10,7 @@ pub(crate) mod schema;
 pub(crate) mod storyboard;
 mod verdict;
 
-use highwater_answers::assessment::Assessment;
+use highwater_assessment::assessment::Assessment;
 use highwater_engine::broker::{Broker, Process};
 use highwater_engine::ledger::{Batch, ProduceOutcome};
 use highwater_engine::{Cluster, Event, PartitionId};

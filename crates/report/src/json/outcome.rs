@@ -1,8 +1,8 @@
 //! The deviations and captions of a run as JSON.
 
-use highwater_answers::assumptions::Assumption;
-use highwater_answers::{narration, notices};
-use highwater_phrase::Lang;
+use highwater_assessment::assumptions::Assumption;
+use highwater_assessment::{narration, notices};
+use highwater_messages::Lang;
 use highwater_scenario::captions::Caption;
 use highwater_scenario::{Deviation, DeviationKind, Timeline};
 use serde::Serialize;

@@ -1,6 +1,6 @@
 //! The structure of `run --json`. Field names are a public interface.
 
-use highwater_answers::assessment::Assessment;
+use highwater_assessment::assessment::Assessment;
 use highwater_protocol::lag::Millis;
 use highwater_scenario::RunOutcome;
 use serde::Serialize;

@@ -1,7 +1,7 @@
 //! The moments, the result, the cause and the remarks of one run or two, with their sentences.
 
-use highwater_answers::assessment::Assessment;
-use highwater_phrase::Lang;
+use highwater_assessment::assessment::Assessment;
+use highwater_messages::Lang;
 use highwater_protocol::lag::Millis;
 use highwater_scenario::Timeline;
 use highwater_storyboard::moments::RunMoment;

@@ -6,7 +6,7 @@
 use std::thread;
 use std::time::Duration;
 
-use highwater_kafka_text::snapshot::{Absence, Elr, Fact, Freshness, Mode, Quorum, Reassignment};
+use highwater_kafka_output::snapshot::{Absence, Elr, Fact, Freshness, Mode, Quorum, Reassignment};
 
 use super::nodes::Nodes;
 use crate::error::Error;

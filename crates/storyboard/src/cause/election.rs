@@ -1,6 +1,6 @@
 //! Which replicas stay eligible, how long a failure goes unnoticed, and whether a controller can act at all.
 
-use highwater_answers::assessment::OUTAGE_MS;
+use highwater_assessment::assessment::OUTAGE_MS;
 use highwater_engine::event::ElectedFrom;
 use highwater_engine::{Cluster, Event, Fact, PartitionId};
 use highwater_protocol::control::PreviousShutdown;

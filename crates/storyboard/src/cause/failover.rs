@@ -1,12 +1,12 @@
 //! Why the target lacks records after a failover, and why the consumer group resumes where it does.
 
-use highwater_answers::assessment::Measure;
+use highwater_assessment::assessment::Measure;
+use highwater_diagram::sequence::{Entry, Sequence, Tone};
 use highwater_engine::mirror::Site;
 use highwater_engine::pair::MirrorFate;
 use highwater_engine::{Fact, Node};
-use highwater_phrase::{Lang, decisions as words, record_label};
+use highwater_messages::{Lang, decisions as words, record_label};
 use highwater_scenario::Timeline;
-use highwater_scene::sequence::{Entry, Sequence, Tone};
 
 use super::{Decision, DecisionKind};
 

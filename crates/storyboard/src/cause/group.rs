@@ -6,7 +6,7 @@ mod sequence;
 pub(super) mod waits;
 
 use highwater_engine::Node;
-use highwater_phrase::{Locale, decisions as words};
+use highwater_messages::{Locale, decisions as words};
 use highwater_protocol::lag::Millis;
 use highwater_protocol::{BrokerId, BrokerSet};
 

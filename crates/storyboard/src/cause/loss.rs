@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use highwater_answers::assessment::{Measure, OUTAGE_MS};
+use highwater_assessment::assessment::{Measure, OUTAGE_MS};
 use highwater_engine::Fact;
 use highwater_protocol::BrokerSet;
 use highwater_protocol::leader::effective_min_isr;

@@ -1,7 +1,7 @@
 //! Which question explains each measure.
 
-use highwater_answers::assessment::Measure;
-use highwater_answers::comparison::Difference;
+use highwater_assessment::assessment::Measure;
+use highwater_assessment::comparison::Difference;
 use highwater_engine::Fact;
 use highwater_protocol::produce::Acks;
 use highwater_scenario::Timeline;

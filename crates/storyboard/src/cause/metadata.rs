@@ -1,9 +1,9 @@
 //! The election that has lost the cluster metadata, or the majority that could have.
 
+use highwater_diagram::sequence::{Entry, Sequence, Tone};
 use highwater_engine::{Fact, Node, PartitionId, Stop};
-use highwater_phrase::{Lang, decisions, metadata as words};
+use highwater_messages::{Lang, decisions, metadata as words};
 use highwater_scenario::Timeline;
-use highwater_scene::sequence::{Entry, Sequence, Tone};
 
 use super::{Decision, DecisionKind};
 

@@ -3,7 +3,7 @@
 use std::cmp::Reverse;
 use std::ops::Range;
 
-use highwater_answers::assessment::{Measure, OUTAGE_MS};
+use highwater_assessment::assessment::{Measure, OUTAGE_MS};
 use highwater_engine::ledger::ProduceOutcome;
 use highwater_engine::obstacle::Obstacle;
 use highwater_engine::read_obstacle::ReadObstacle;

@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use highwater_phrase::{Lang, decisions as words, releases};
+use highwater_messages::{Lang, decisions as words, releases};
 use highwater_protocol::version::{MetadataMode, Release, Rule};
 use highwater_scenario::Timeline;
 

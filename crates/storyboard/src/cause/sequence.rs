@@ -1,14 +1,14 @@
 //! The few messages that show a cause: those of one record, between the faults and elections of its partition.
 
+use highwater_diagram::sequence::{Entry, Sequence, Tone};
 use highwater_engine::transactions::TransactionEnd;
 use highwater_engine::verdict::Verdict;
 use highwater_engine::{Event, Fact, Node};
-use highwater_phrase::{Lang, decisions as words};
+use highwater_messages::{Lang, decisions as words};
 use highwater_protocol::BrokerId;
 use highwater_protocol::lag::Millis;
 use highwater_protocol::produce::Acks;
 use highwater_protocol::sorting::SharedSort;
-use highwater_scene::sequence::{Entry, Sequence, Tone};
 
 use super::Question;
 use super::truncation::is_to_high_watermark;

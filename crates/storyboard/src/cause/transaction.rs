@@ -1,6 +1,6 @@
 //! What ends a transaction, and who reads the records of an aborted one.
 
-use highwater_answers::assessment::Measure;
+use highwater_assessment::assessment::Measure;
 use highwater_engine::ledger::Batch;
 use highwater_engine::mirror::Site;
 use highwater_engine::{Fact, PartitionId};

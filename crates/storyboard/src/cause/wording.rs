@@ -1,6 +1,6 @@
 //! The sentences of a cause.
 
-use highwater_phrase::{Locale, capacity, decisions as words, metadata};
+use highwater_messages::{Locale, capacity, decisions as words, metadata};
 use highwater_protocol::produce::Acks;
 
 use super::{Cause, Decision, DecisionKind, Question};

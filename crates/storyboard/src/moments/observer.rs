@@ -5,7 +5,7 @@ use std::rc::Rc;
 use highwater_engine::ledger::ProduceOutcome;
 use highwater_engine::table::SmallMap;
 use highwater_engine::{Cluster, Event, Fact, Node, PartitionId};
-use highwater_phrase::tell;
+use highwater_messages::tell;
 use highwater_protocol::lag::Millis;
 use highwater_protocol::produce::Acks;
 use highwater_protocol::{BrokerId, BrokerSet};

@@ -1,7 +1,7 @@
 //! The moments of a script: its author's captions, or else its notable events.
 
 use highwater_engine::{Category, EventId, Fact, Weight};
-use highwater_phrase::tell;
+use highwater_messages::tell;
 use highwater_scenario::Timeline;
 use highwater_scenario::failures::Failure;
 

@@ -1,10 +1,10 @@
 //! What a moment says about one run, and what its picture marks for that.
 
-use highwater_answers::assessment::{Assessment, Measure};
-use highwater_answers::narration;
+use highwater_assessment::assessment::{Assessment, Measure};
+use highwater_assessment::narration;
 use highwater_engine::EventId;
 use highwater_engine::event::ElectedFrom;
-use highwater_phrase::{Lang, Locale, moments as words};
+use highwater_messages::{Lang, Locale, moments as words};
 use highwater_protocol::{BrokerId, BrokerSet};
 use highwater_scenario::Timeline;
 

@@ -1,10 +1,10 @@
 //! What a result says about restoring the copies.
 
-use highwater_answers::assessment::OUTAGE_MS;
-use highwater_answers::assessment::coarse_duration;
+use highwater_assessment::assessment::OUTAGE_MS;
+use highwater_assessment::assessment::coarse_duration;
 use highwater_engine::Fact;
 use highwater_engine::capacity::CatchUp;
-use highwater_phrase::{Locale, capacity as words};
+use highwater_messages::{Locale, capacity as words};
 use highwater_protocol::lag::Millis;
 use highwater_scenario::Timeline;
 use highwater_scenario::outcome::LostLogs;

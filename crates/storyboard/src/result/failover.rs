@@ -1,9 +1,9 @@
 //! The result of a failover.
 
-use highwater_answers::assessment::Measure;
+use highwater_assessment::assessment::Measure;
 use highwater_engine::mirror::Site;
 use highwater_engine::{Event, Fact};
-use highwater_phrase::{Lang, mirror as words, record_label};
+use highwater_messages::{Lang, mirror as words, record_label};
 use highwater_protocol::lag::Millis;
 use highwater_scenario::{FrameCause, Timeline};
 

@@ -1,12 +1,12 @@
 //! The few words above each of two pictures.
 
-use highwater_answers::assessment::{Measure, OUTAGE_MS, ResultLine, Severity, outage_periods};
-use highwater_answers::comparison::Comparison;
+use highwater_assessment::assessment::{Measure, OUTAGE_MS, ResultLine, Severity, outage_periods};
+use highwater_assessment::comparison::Comparison;
 use highwater_engine::capacity::Amount;
 use highwater_engine::obstacle::Obstacle;
 use highwater_engine::{Cluster, Node};
-use highwater_phrase::playground::Text;
-use highwater_phrase::{Lang, assessment, consumers, mirror, result as words};
+use highwater_messages::playground::Text;
+use highwater_messages::{Lang, assessment, consumers, mirror, result as words};
 use highwater_protocol::produce::Acks;
 use highwater_scenario::Timeline;
 use highwater_scenario::availability::{OutageCause, Service};

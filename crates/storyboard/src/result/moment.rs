@@ -3,12 +3,12 @@
 use std::ops::Range;
 use std::rc::Rc;
 
-use highwater_answers::assessment::{LONG_OUTAGE_MS, Measure, OUTAGE_MS, outage_periods};
-use highwater_answers::comparison::Comparison;
+use highwater_assessment::assessment::{LONG_OUTAGE_MS, Measure, OUTAGE_MS, outage_periods};
+use highwater_assessment::comparison::Comparison;
 use highwater_engine::Fact;
 use highwater_engine::obstacle::Obstacle;
 use highwater_engine::table::SmallSet;
-use highwater_phrase::capacity::LONG_MS;
+use highwater_messages::capacity::LONG_MS;
 use highwater_protocol::lag::Millis;
 use highwater_scenario::availability::{OutageCause, merged};
 use highwater_scenario::outcome::user_partitions;

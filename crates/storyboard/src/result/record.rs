@@ -3,13 +3,13 @@
 use std::collections::BTreeSet;
 use std::rc::Rc;
 
+use highwater_diagram::SceneSnapshot;
+use highwater_diagram::model::Fate;
 use highwater_engine::fact::ElectedFrom;
 use highwater_engine::ledger::BatchId;
 use highwater_engine::{Cluster, Fact, PartitionId};
 use highwater_protocol::sorting::InsertAll;
 use highwater_scenario::Timeline;
-use highwater_scene::SceneSnapshot;
-use highwater_scene::model::Fate;
 
 use crate::write::{label, records};
 

@@ -1,7 +1,7 @@
 //! The step of a script at which its result holds. A script often ends with a repaired cluster, which shows neither an
 //! outage nor a wait.
 
-use highwater_answers::assessment::{Assessment, Measure};
+use highwater_assessment::assessment::{Assessment, Measure};
 use highwater_scenario::Timeline;
 use highwater_scenario::availability::Service;
 

@@ -1,11 +1,11 @@
 //! What the result of a single run says about its writes.
 
-use highwater_answers::assessment::{
+use highwater_assessment::assessment::{
     Harm, Measure, OUTAGE_MS, ResultLine, Severity, WaitsFor, short_duration,
 };
-use highwater_answers::outcome::ack_latency;
-use highwater_phrase::metadata;
-use highwater_phrase::{Lang, assessment, capacity, mirror, result as words};
+use highwater_assessment::outcome::ack_latency;
+use highwater_messages::metadata;
+use highwater_messages::{Lang, assessment, capacity, mirror, result as words};
 use highwater_protocol::lag::Millis;
 use highwater_protocol::produce::Acks;
 

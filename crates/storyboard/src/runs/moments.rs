@@ -1,9 +1,9 @@
 //! The moments of the runs: their sentences, and the sequence diagrams of their record.
 
+use highwater_diagram::sequence::Sequence;
 use highwater_engine::mirror::Site;
-use highwater_phrase::Lang;
+use highwater_messages::Lang;
 use highwater_scenario::Timeline;
-use highwater_scene::sequence::Sequence;
 
 use super::{Storyboard, Which};
 use crate::cause::sequence;

@@ -1,6 +1,6 @@
 //! Where writes succeed again. The playground's timeline shows that, and a figure needs a scene for it.
 
-use highwater_answers::assessment::{OUTAGE_MS, outage_periods};
+use highwater_assessment::assessment::{OUTAGE_MS, outage_periods};
 use highwater_protocol::lag::Millis;
 
 use super::Storyboard;

@@ -1,12 +1,12 @@
 //! What the pictures of the runs draw.
 
+use highwater_diagram::SceneSnapshot;
+use highwater_diagram::diagram::Subject;
+use highwater_diagram::focus::{Focus, RecordNote};
 use highwater_engine::{Cluster, Event, EventId};
 use highwater_protocol::lag::Millis;
 use highwater_scenario::script::Action;
 use highwater_scenario::{Timeline, judge};
-use highwater_scene::SceneSnapshot;
-use highwater_scene::diagram::Subject;
-use highwater_scene::focus::{Focus, RecordNote};
 
 use super::{Storyboard, Which, recent_events};
 use crate::focus::last_expired;

@@ -1,6 +1,6 @@
 //! A storyboard without pictures, for the terminal and for JSON.
 
-use highwater_phrase::{Lang, Locale};
+use highwater_messages::{Lang, Locale};
 
 use super::Storyboard;
 use crate::cause::Cause;

@@ -3,14 +3,14 @@
 use super::TidyFinding;
 use super::code::is_word;
 
-/// The modules of `highwater_phrase` whose files `cluster_files` in `highwater_words` lists.
+/// The modules of `highwater_messages` whose files `cluster_files` in `highwater_catalog` lists.
 const MODULES: [&str; 6] = ["before", "checks", "copies", "files", "logs", "snapshot"];
 
 /// The code that has the whole catalog.
 const USERS: [&str; 6] = [
-    "crates/before/",
+    "crates/cluster-check/",
     "crates/cli/",
-    "crates/site/",
+    "crates/site-data/",
     "crates/snapshot/",
     "web/wasm/src/cluster",
     "web/wasm/src/bin/exports/check.rs",
@@ -20,7 +20,7 @@ pub(super) fn check(path: &str, code: &str) -> Option<TidyFinding> {
     if !path.contains("/src/") || USERS.iter().any(|user| path.starts_with(user)) {
         return None;
     }
-    code.match_indices("highwater_phrase::").find_map(|(start, _)| {
+    code.match_indices("highwater_messages::").find_map(|(start, _)| {
         let items = code[start..].split([';', '(']).next()?;
         let module =
             items.split(|letter: char| !is_word(letter)).find(|word| MODULES.contains(word))?;
@@ -28,14 +28,14 @@ pub(super) fn check(path: &str, code: &str) -> Option<TidyFinding> {
             path: path.to_owned(),
             line: code[..=start].lines().count(),
             wrong: format!("a text of `{module}`, which only My cluster downloads"),
-            right: "a text in another folder of crates/phrase/words".to_owned(),
+            right: "a text in another folder of crates/catalog".to_owned(),
         })
     })
 }
 
 #[test]
 fn only_my_cluster_uses_its_texts() {
-    let code = "\nuse highwater_phrase::{Lang, logs};";
+    let code = "\nuse highwater_messages::{Lang, logs};";
     assert_eq!(check("crates/figure/src/lib.rs", code).map(|finding| finding.line), Some(2));
-    assert!(check("crates/before/src/lib.rs", code).is_none());
+    assert!(check("crates/cluster-check/src/lib.rs", code).is_none());
 }

@@ -3,7 +3,7 @@
 use super::TidyFinding;
 
 /// Where labels are listed.
-const LISTS: &str = "crates/phrase/src/label/";
+const LISTS: &str = "crates/messages/src/label/";
 
 /// The labels that the figure element takes from the catalog by name.
 const FIGURE_LABELS: &str = "web/elements/figure/labels.ts";
@@ -18,7 +18,7 @@ pub(super) fn check<'f>(
         let mut others = files.clone().filter(|(path, _)| {
             path.ends_with(".rs")
                 && !path.starts_with(LISTS)
-                && !path.starts_with("crates/phrase/tests/")
+                && !path.starts_with("crates/messages/tests/")
         });
         let quoted = format!("\"{label}\"");
         files.clone().any(|(path, text)| path == FIGURE_LABELS && text.contains(&quoted))
@@ -55,9 +55,9 @@ mod tests {
     fn a_label_that_nobody_says_is_found() {
         let list = "labels! {\n    /// One.\n    Said;\n    /// Two.\n    Sai;\n}\n";
         let files = [
-            ("crates/phrase/src/label/page.rs", list),
+            ("crates/messages/src/label/page.rs", list),
             ("web/wasm/src/a.rs", "Label::Said.text(lang)"),
-            ("crates/phrase/tests/texts/label.rs", "Label::Sai"),
+            ("crates/messages/tests/texts/label.rs", "Label::Sai"),
         ];
         let found = check(files.into_iter());
         let [finding] = &found[..] else { panic!("{found:?}") };

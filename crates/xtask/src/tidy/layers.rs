@@ -242,7 +242,7 @@ mod tests {
             "resolve": { "nodes": nodes },
         });
         let manifest = "[package]\nname = \"highwater-engine\"\n[dependencies]\n\
-                        highwater-scene.workspace = true\nsmallvec = \"1\"\n";
+                        highwater-diagram.workspace = true\nsmallvec = \"1\"\n";
         let findings = Workspace::read(&metadata).findings(|_| manifest.to_owned());
         let shown = findings.iter().map(|finding| format!("{}: {}", finding.line, finding.wrong));
         shown.collect()
@@ -254,14 +254,14 @@ mod tests {
 
     #[test]
     fn a_dependency_upwards_is_found_on_its_line() {
-        let found = engine_with(ours("highwater-scene", Value::Null), &[]);
-        assert_eq!(found, ["4: highwater-engine depends on highwater-scene"]);
+        let found = engine_with(ours("highwater-diagram", Value::Null), &[]);
+        assert_eq!(found, ["4: highwater-engine depends on highwater-diagram"]);
         assert!(engine_with(ours("highwater-protocol", Value::Null), &[]).is_empty());
     }
 
     #[test]
     fn a_test_may_look_up_but_not_to_the_top() {
-        assert!(engine_with(ours("highwater-scene", json!("dev")), &[]).is_empty());
+        assert!(engine_with(ours("highwater-diagram", json!("dev")), &[]).is_empty());
         assert_eq!(engine_with(ours("highwater-web", json!("dev")), &[]).len(), 1);
     }
 

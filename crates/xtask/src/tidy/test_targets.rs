@@ -68,7 +68,7 @@ pub(super) fn check<'f>(files: impl Iterator<Item = (&'f str, &'f str)>) -> Vec<
             ["tests", _] | ["tests", _, "main"] if !with_binary.insert(package) => {
                 add(
                     "a second test binary",
-                    "a module of the crate's one binary, as in crates/scene/tests",
+                    "a module of the crate's one binary, as in crates/diagram/tests",
                 );
             }
             _ => {}

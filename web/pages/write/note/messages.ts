@@ -1,7 +1,7 @@
 // The texts for notes, in the page's language.
 
-import en from "../../../../crates/phrase/words/note/en.json";
-import ko from "../../../../crates/phrase/words/note/ko.json";
+import en from "../../../../crates/catalog/note/en.json";
+import ko from "../../../../crates/catalog/note/ko.json";
 
 export const lang = document.documentElement.lang === "ko" ? "ko" : "en";
 

@@ -3,8 +3,8 @@
 //! One message is under way at a time; when its reply is there, what has changed meanwhile is asked
 //! anew, so that an answer follows the run without ever queueing up.
 
-use highwater_phrase::Lang;
-use highwater_wire::answers::{FromAnswers, Request};
+use highwater_messages::Lang;
+use highwater_queries::answers::{FromAnswers, Request};
 use yew::Callback;
 
 use crate::store::{Slot, Store, Wish};

@@ -1,6 +1,6 @@
 //! What the page does to the world around it: document, address, storage, listeners.
 
-use highwater_phrase::Lang;
+use highwater_messages::Lang;
 use highwater_playground::playback::Motion;
 use highwater_scenario::link::Link;
 

@@ -3,7 +3,7 @@
 //! In a worker a slice takes as long as a reader may wait for a cancelled search; in this thread, where
 //! a browser gives no worker, as long as a frame can spare.
 
-use highwater_wire::explorer::{FromExplorer, Search, ToExplorer};
+use highwater_queries::explorer::{FromExplorer, Search, ToExplorer};
 use js_sys::Date;
 use yew::Callback;
 

@@ -1,7 +1,7 @@
 //! The live region, which tells a screen reader what happens.
 
 use gloo::timers::callback::Timeout;
-use highwater_phrase::caption;
+use highwater_messages::caption;
 use highwater_playground::caption::Kind;
 use js_sys::Date;
 use yew::Context;

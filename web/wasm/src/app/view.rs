@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use highwater_phrase::moments;
+use highwater_messages::moments;
 use highwater_storyboard::moments::Moments;
 use yew::prelude::*;
 

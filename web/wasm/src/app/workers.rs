@@ -1,7 +1,7 @@
 //! Keeps the workers that play unwatched runs supplied, each with one request in flight.
 
 use gloo::timers::callback::Timeout;
-use highwater_answers::assessment::Assessment;
+use highwater_assessment::assessment::Assessment;
 use highwater_playground::grid::{self};
 use highwater_playground::stress::{self, Trial};
 use serde::Serialize;

@@ -1,7 +1,7 @@
 //! Reads opened and dropped files, and pastes that are too large for a text area.
 
 use highwater_input::MAX_BYTES;
-use highwater_phrase::{Lang, cluster as text};
+use highwater_messages::{Lang, cluster as text};
 use js_sys::futures::JsFuture;
 use js_sys::{Array, Uint8Array};
 use wasm_bindgen::JsCast;

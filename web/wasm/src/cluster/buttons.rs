@@ -1,8 +1,8 @@
 //! What the buttons of a rendered document do.
 
 use gloo::file::{Blob, ObjectUrl};
-use highwater_before::medium::Button;
-use highwater_phrase::Lang;
+use highwater_cluster_check::medium::Button;
+use highwater_messages::Lang;
 use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlElement};
 use yew::prelude::*;

@@ -1,8 +1,8 @@
 //! What the user has entered, and the request that it stands for.
 
-use highwater_before::cluster::Options;
+use highwater_cluster_check::cluster::Options;
 use highwater_input::MAX_BYTES;
-use highwater_phrase::{Lang, cluster as text, copies};
+use highwater_messages::{Lang, cluster as text, copies};
 use serde::{Deserialize, Serialize};
 
 use super::messages::{Attachment, Check, InputError};

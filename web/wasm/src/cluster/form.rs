@@ -2,10 +2,10 @@
 
 use std::rc::Rc;
 
-use highwater_before::EventKind;
-use highwater_before::files::examples;
-use highwater_phrase::playground::Text;
-use highwater_phrase::{Lang, checks, cluster as text, copies, files, grouped};
+use highwater_cluster_check::EventKind;
+use highwater_cluster_check::files::examples;
+use highwater_messages::playground::Text;
+use highwater_messages::{Lang, checks, cluster as text, copies, files, grouped};
 use web_sys::{HtmlInputElement, HtmlSelectElement, HtmlTextAreaElement};
 use yew::prelude::*;
 

@@ -1,7 +1,7 @@
 //! What can be pasted, shown in place of an answer.
 
-use highwater_answers::{Answer, Block, html};
-use highwater_phrase::{Lang, cluster as text};
+use highwater_assessment::{Answer, Block, html};
+use highwater_messages::{Lang, cluster as text};
 use highwater_protocol::node_ids::NodeIds;
 use yew::prelude::*;
 

@@ -1,7 +1,7 @@
 //! The marks of brokers, racks and checks.
 
-use highwater_before::cluster::{CheckStatus, Risk};
-use highwater_phrase::{Lang, cluster as text};
+use highwater_cluster_check::cluster::{CheckStatus, Risk};
+use highwater_messages::{Lang, cluster as text};
 use yew::prelude::*;
 
 /// A colour, with a symbol and a name that say the same.

@@ -1,9 +1,9 @@
 //! The messages between before.html and its worker.
 
-use highwater_before::cluster::{Options, Progress, Report};
+use highwater_cluster_check::cluster::{Options, Progress, Report};
 use highwater_input::stream::Source;
-use highwater_phrase::Lang;
-use highwater_wire::by_name;
+use highwater_messages::Lang;
+use highwater_queries::by_name;
 use js_sys::Uint8Array;
 use serde::{Deserialize, Serialize};
 

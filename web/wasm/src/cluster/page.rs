@@ -6,10 +6,10 @@ use std::rc::Rc;
 
 use gloo::file::ObjectUrl;
 use gloo::timers::callback::Timeout;
-use highwater_before::cluster::{CheckName, CheckStatus, Progress, Report};
-use highwater_before::medium::Button;
-use highwater_phrase::playground::Text;
-use highwater_phrase::{Lang, cluster as text};
+use highwater_cluster_check::cluster::{CheckName, CheckStatus, Progress, Report};
+use highwater_cluster_check::medium::Button;
+use highwater_messages::playground::Text;
+use highwater_messages::{Lang, cluster as text};
 use web_sys::File;
 use yew::html::Scope;
 use yew::prelude::*;

@@ -3,9 +3,11 @@
 use std::collections::BTreeSet;
 use std::rc::Rc;
 
-use highwater_before::cluster::{Broker, BrokerState, DiskUse, Question, Rack, Report, Risk};
+use highwater_cluster_check::cluster::{
+    Broker, BrokerState, DiskUse, Question, Rack, Report, Risk,
+};
 use highwater_input::units::format_size;
-use highwater_phrase::{Lang, checks, cluster as text, grouped};
+use highwater_messages::{Lang, checks, cluster as text, grouped};
 use highwater_protocol::sorting::InsertAll;
 use yew::prelude::*;
 

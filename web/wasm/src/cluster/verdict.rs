@@ -1,7 +1,7 @@
 //! The top of a report: the headline, the next action, and one row for each check.
 
-use highwater_before::cluster::{Check, CheckStatus, Report, Risk};
-use highwater_phrase::{Lang, checks as text, cluster};
+use highwater_cluster_check::cluster::{Check, CheckStatus, Report, Risk};
+use highwater_messages::{Lang, checks as text, cluster};
 use yew::prelude::*;
 
 use super::mark::Mark;

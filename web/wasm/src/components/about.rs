@@ -1,7 +1,7 @@
 //! About this run: what makes it repeatable, and the keys.
 
-use highwater_phrase::Label;
-use highwater_phrase::playground::redo;
+use highwater_messages::Label;
+use highwater_messages::playground::redo;
 use yew::prelude::*;
 
 use super::Ui;

@@ -1,6 +1,6 @@
 //! Actions that have no place in the picture, and the branches that actions have made.
 
-use highwater_phrase::{Label, caption};
+use highwater_messages::{Label, caption};
 use highwater_playground::actions::client_menu;
 use yew::prelude::*;
 

@@ -3,7 +3,7 @@
 //! An answer is HTML of the program that answers; the page puts it into the place that is made here,
 //! and what is pressed in it becomes an intent.
 
-use highwater_phrase::Label;
+use highwater_messages::Label;
 use wasm_bindgen::JsCast;
 use web_sys::Element;
 use yew::prelude::*;

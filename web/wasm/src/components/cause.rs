@@ -1,6 +1,6 @@
 //! Why?: the cause of the result, and a sequence diagram for each run.
 
-use highwater_phrase::{Label, decisions as words};
+use highwater_messages::{Label, decisions as words};
 use yew::prelude::*;
 
 use super::Ui;

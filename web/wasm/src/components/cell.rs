@@ -1,6 +1,6 @@
 //! What the drawer's tables share: a run as a button, and the triangle of replication factors and minimums.
 
-use highwater_answers::assessment::Assessment;
+use highwater_assessment::assessment::Assessment;
 use highwater_scenario::sweep::{Position, RF_MAX};
 use highwater_storyboard::label::{CellLabel, Severity};
 use yew::prelude::*;

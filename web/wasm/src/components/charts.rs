@@ -1,8 +1,8 @@
 //! The charts above the timeline, each with its value at the moment that is shown.
 
 use gloo::timers::callback::Timeout;
-use highwater_answers::outcome::ack_latency;
-use highwater_phrase::tradeoffs as words;
+use highwater_assessment::outcome::ack_latency;
+use highwater_messages::tradeoffs as words;
 use highwater_playground::charts::{self, Chart, HEIGHT, Sample, WIDTH};
 use yew::prelude::*;
 
@@ -63,7 +63,7 @@ pub(super) fn Charts(ui: &Ui) -> Html {
             "lag",
             words::chart_lag(
                 lang,
-                now.lag.map_or_else(unknown, highwater_phrase::capacity::amount),
+                now.lag.map_or_else(unknown, highwater_messages::capacity::amount),
             ),
             false,
         ),

@@ -4,9 +4,9 @@ use highwater_engine::capacity::WRITE_RATE_MAX;
 use highwater_engine::idempotence::Idempotence;
 use highwater_engine::traffic::{Partitioning, TrafficPlan};
 use highwater_engine::{Cluster, Node};
-use highwater_phrase::capacity;
-use highwater_phrase::playground::Text;
-use highwater_phrase::{Lang, menus as words};
+use highwater_messages::capacity;
+use highwater_messages::playground::Text;
+use highwater_messages::{Lang, menus as words};
 use highwater_playground::actions::{
     Action, MenuItem, consumer_menu, key_partitions, producer_menu, traffic_plan,
 };

@@ -2,7 +2,7 @@
 
 use highwater_engine::Cluster;
 use highwater_engine::group::CONSUMERS_MAX;
-use highwater_phrase::{Label, Lang, menus as words};
+use highwater_messages::{Label, Lang, menus as words};
 use highwater_playground::shape;
 use highwater_scenario::own_cluster::{ClusterChange, PARTITIONS_MAX, SiteLayout};
 use highwater_scenario::settings::READER_BROKERS_MAX;

@@ -1,6 +1,6 @@
 //! The Compare panel, which chooses the run that is drawn as "Before".
 
-use highwater_phrase::{releases, result as words};
+use highwater_messages::{releases, result as words};
 use highwater_protocol::sorting::SharedSort;
 use yew::prelude::*;
 

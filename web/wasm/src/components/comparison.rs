@@ -1,10 +1,10 @@
 //! Every failure under the user's settings, beside the usual or the pinned ones.
 
-use highwater_answers::assessment::Assessment;
+use highwater_assessment::assessment::Assessment;
 use highwater_engine::mirror::Site;
-use highwater_phrase::mirror;
-use highwater_phrase::playground::Text;
-use highwater_phrase::{Lang, tradeoffs as words};
+use highwater_messages::mirror;
+use highwater_messages::playground::Text;
+use highwater_messages::{Lang, tradeoffs as words};
 use highwater_playground::caveats;
 use highwater_playground::comparison::{FailureResults, FailureScenario};
 use highwater_protocol::KafkaVersion;

@@ -3,8 +3,8 @@
 use highwater_engine::Command;
 use highwater_engine::command::PairCommand;
 use highwater_engine::mirror::Site;
-use highwater_phrase::playground::Text;
-use highwater_phrase::{capacity, mirror, tiers};
+use highwater_messages::playground::Text;
+use highwater_messages::{capacity, mirror, tiers};
 use highwater_playground::actions::Action;
 use highwater_playground::pair;
 use highwater_scenario::own_cluster::ClusterChange;

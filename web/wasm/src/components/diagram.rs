@@ -2,18 +2,18 @@
 
 use std::rc::Rc;
 
+use highwater_diagram::Mark;
+use highwater_diagram::diagram::{Drawing, Target, TargetKind};
+use highwater_diagram::draw::{Part, Shape};
+use highwater_diagram::layout::Box4;
+use highwater_diagram::model::Span;
+use highwater_diagram::stage::OFFSET_SLIDER;
 use highwater_engine::{Node, PartitionId};
-use highwater_phrase::Label;
+use highwater_messages::Label;
 use highwater_playground::actions::Action;
 use highwater_playground::playback;
 use highwater_protocol::BrokerId;
 use highwater_protocol::node_ids::NodeIds;
-use highwater_scene::Mark;
-use highwater_scene::diagram::{Drawing, Target, TargetKind};
-use highwater_scene::draw::{Part, Shape};
-use highwater_scene::layout::Box4;
-use highwater_scene::model::Span;
-use highwater_scene::stage::OFFSET_SLIDER;
 use yew::prelude::*;
 
 use super::controls::Range;

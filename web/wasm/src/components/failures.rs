@@ -1,7 +1,7 @@
 //! What to try: the one-press failures, the library, the cluster's shape, and a challenge.
 
-use highwater_phrase::playground::{self, Text};
-use highwater_phrase::{Label, result, tradeoffs as words};
+use highwater_messages::playground::{self, Text};
+use highwater_messages::{Label, result, tradeoffs as words};
 use highwater_playground::challenge::{self, Challenge};
 use highwater_playground::shape;
 use highwater_scenario::failures::{Failure, FailureClass, HEALTHY};

@@ -1,9 +1,9 @@
 //! The same failure under every replication factor and minimum, and the smallest change that helps.
 
 use highwater_engine::mirror::Site;
-use highwater_phrase::mirror;
-use highwater_phrase::playground::{self as words, Text};
-use highwater_phrase::{menus, tradeoffs};
+use highwater_messages::mirror;
+use highwater_messages::playground::{self as words, Text};
+use highwater_messages::{menus, tradeoffs};
 use highwater_playground::advice::recommend;
 use highwater_playground::{caveats, grid};
 use highwater_protocol::produce::Acks;

@@ -1,7 +1,7 @@
 //! Navigation: the site's header, the link out of a frame, and the drawer's tabs.
 
-use highwater_phrase::playground::Text;
-use highwater_phrase::{Label, Lang, result, tradeoffs as words};
+use highwater_messages::playground::Text;
+use highwater_messages::{Label, Lang, result, tradeoffs as words};
 use yew::prelude::*;
 
 use super::controls::Select;

@@ -1,7 +1,7 @@
 //! The controls for the version of Kafka and the client library.
 
 use gloo::timers::callback::Timeout;
-use highwater_phrase::releases as words;
+use highwater_messages::releases as words;
 use highwater_protocol::client_library::ClientLibrary;
 use highwater_protocol::sorting::SharedSort;
 use highwater_protocol::version::{MetadataMode, Release};

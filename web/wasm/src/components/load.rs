@@ -1,6 +1,6 @@
 //! The load in the cluster's menu.
 
-use highwater_phrase::capacity as words;
+use highwater_messages::capacity as words;
 use highwater_scenario::own_cluster::{ClusterChange, Load};
 use yew::prelude::*;
 

@@ -1,7 +1,7 @@
 //! The menu that is open over the picture. A broker's is a list of actions; the others have controls too.
 
 use highwater_engine::Node;
-use highwater_phrase::{Label, menus as words};
+use highwater_messages::{Label, menus as words};
 use highwater_playground::actions::{broker_menu, grouped};
 use highwater_protocol::BrokerId;
 use web_sys::Element;

@@ -1,9 +1,9 @@
 //! What a change of settings did, and whatever did not go as asked.
 
-use highwater_answers::{changed, exhaustion};
-use highwater_phrase::Locale;
-use highwater_phrase::fault::MistakeWord;
-use highwater_phrase::{Label, caption, menus, playground, result, tradeoffs};
+use highwater_assessment::{changed, exhaustion};
+use highwater_messages::Locale;
+use highwater_messages::fault::MistakeWord;
+use highwater_messages::{Label, caption, menus, playground, result, tradeoffs};
 use highwater_playground::actions::menu_label;
 use highwater_playground::shape;
 use highwater_scenario::ScriptEnd;
@@ -104,13 +104,13 @@ fn text(notice: &Notice, store: &Store, locale: &Locale) -> String {
             &notes.iter().map(|it| note(it, store)).collect::<Vec<_>>().join(", "),
         ),
         Notice::CombinedNeedsKraft => menus::combined_needs_kraft(locale.lang),
-        Notice::ActionsDropped => highwater_phrase::status::actions_dropped(locale.lang),
+        Notice::ActionsDropped => highwater_messages::status::actions_dropped(locale.lang),
         Notice::NotFetched => Label::NotFetched.text(locale.lang).into(),
         Notice::ScriptStopped => playground::script_stopped(locale.lang),
-        Notice::MirrorNotCovered => highwater_phrase::mirror::not_covered(locale.lang),
-        Notice::TiersNotCovered => highwater_phrase::tiers::not_covered(locale.lang),
+        Notice::MirrorNotCovered => highwater_messages::mirror::not_covered(locale.lang),
+        Notice::TiersNotCovered => highwater_messages::tiers::not_covered(locale.lang),
         Notice::SameResult => result::last_change_same(locale.lang),
-        Notice::Finding => highwater_phrase::status::finding_cuts(locale.lang),
+        Notice::Finding => highwater_messages::status::finding_cuts(locale.lang),
         Notice::Dropped(count) => menus::dropped(locale.lang, count),
         Notice::Text(text) => text.text(locale.lang).into(),
     }
@@ -119,7 +119,7 @@ fn text(notice: &Notice, store: &Store, locale: &Locale) -> String {
 fn note(note: &Note, store: &Store) -> String {
     let lang = store.lang;
     match note {
-        Note::TooLong => highwater_phrase::result::link_too_long(lang, EXPANDED_MAX),
+        Note::TooLong => highwater_messages::result::link_too_long(lang, EXPANDED_MAX),
         Note::Damaged => Label::LinkDamaged.text(lang).into(),
         Note::Instead(part, instead) if instead.is_empty() => {
             let conflict = store.overrides().conflict_with(part, store.scenario());

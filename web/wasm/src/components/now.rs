@@ -1,10 +1,10 @@
 //! The sentence below the picture.
 
-use highwater_answers::assessment::Assessment;
+use highwater_assessment::assessment::Assessment;
 use highwater_engine::Fact;
-use highwater_phrase::metadata;
-use highwater_phrase::playground::{self, Text};
-use highwater_phrase::{Label, capacity, moments};
+use highwater_messages::metadata;
+use highwater_messages::playground::{self, Text};
+use highwater_messages::{Label, capacity, moments};
 use highwater_playground::actions::{Action, leader_of_traffic};
 use highwater_playground::caption::Kind;
 use highwater_storyboard::label::short_duration;

@@ -1,8 +1,8 @@
 //! An operator's commands for a partition: what they do here, and what to type on a real cluster.
 
 use highwater_engine::PartitionId;
-use highwater_phrase::playground::Text;
-use highwater_phrase::{Label, Lang, menus as words, picture};
+use highwater_messages::playground::Text;
+use highwater_messages::{Label, Lang, menus as words, picture};
 use highwater_playground::operations::{Operation, Operations};
 use highwater_protocol::{BrokerId, BrokerList};
 use highwater_scenario::outcome::user_partitions;

@@ -1,7 +1,7 @@
 //! The outcome of the whole run, what the last change of a setting did to it, and what went differently.
 
-use highwater_answers::notices;
-use highwater_phrase::{Label, playground, tradeoffs};
+use highwater_assessment::notices;
+use highwater_messages::{Label, playground, tradeoffs};
 use highwater_storyboard::label::short_duration;
 use yew::prelude::*;
 

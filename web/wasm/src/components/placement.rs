@@ -1,6 +1,6 @@
 //! The tabs of the partitions: one for all of them, and one for the logs of each.
 
-use highwater_phrase::result as words;
+use highwater_messages::result as words;
 use highwater_protocol::{BrokerId, PartitionId};
 use highwater_scenario::outcome::user_partitions;
 use yew::prelude::*;

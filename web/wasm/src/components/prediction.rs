@@ -1,7 +1,7 @@
 //! What the script asks the reader before it goes on, and what came of the answer.
 
 use highwater_figure::words::{prediction_answer, prediction_question};
-use highwater_phrase::{Label, caption};
+use highwater_messages::{Label, caption};
 use highwater_scenario::{PredictedValue, Prediction};
 use yew::prelude::*;
 

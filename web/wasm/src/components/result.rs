@@ -1,7 +1,7 @@
 //! The result that takes the place of the caption, and the button that leads to it and on from it.
 
-use highwater_phrase::metadata;
-use highwater_phrase::{Label, capacity, moments, result as words};
+use highwater_messages::metadata;
+use highwater_messages::{Label, capacity, moments, result as words};
 use highwater_playground::steps::Step;
 use highwater_scenario::failures::HEALTHY;
 use highwater_scenario::own_cluster::Load;
@@ -86,7 +86,7 @@ pub(crate) fn NextStep(ui: &Ui) -> Html {
         }
         Some(Offer::SyncedOffsets) => (
             "what-if-synced",
-            highwater_phrase::mirror::what_if_synced(lang),
+            highwater_messages::mirror::what_if_synced(lang),
             Intent::Set(Setting::SyncGroupOffsets, Some(1)),
         ),
         Some(Offer::Prevention) => ("prevent", moments::prevent(lang), Intent::AskForPrevention),

@@ -1,7 +1,7 @@
 //! The picture of the run, or those of the runs before and now, each between its heading and its sentence.
 
-use highwater_phrase::result as words;
-use highwater_scene::stage::HEADING;
+use highwater_diagram::stage::HEADING;
+use highwater_messages::result as words;
 use yew::prelude::*;
 
 use super::cell::severity_class;

@@ -1,11 +1,11 @@
 //! The score at the moment that is shown: the producer's, the consumer groups', or both if a group reads steady traffic.
 
-use highwater_answers::assessment::{Assessment, Measure, coarse_duration};
-use highwater_answers::outcome::ack_latency;
+use highwater_assessment::assessment::{Assessment, Measure, coarse_duration};
+use highwater_assessment::outcome::ack_latency;
 use highwater_engine::Cluster;
 use highwater_engine::capacity::Amount;
-use highwater_phrase::playground::Text;
-use highwater_phrase::{Label, capacity, tradeoffs as words};
+use highwater_messages::playground::Text;
+use highwater_messages::{Label, capacity, tradeoffs as words};
 use highwater_playground::{caveats, strip};
 use highwater_protocol::produce::Acks;
 use highwater_scenario::RunOutcome;

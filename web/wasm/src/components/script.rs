@@ -1,7 +1,7 @@
 //! The run as a scenario text, with the way to the Write page.
 
-use highwater_phrase::playground::Text;
-use highwater_phrase::{Label, tradeoffs};
+use highwater_messages::playground::Text;
+use highwater_messages::{Label, tradeoffs};
 use js_sys::encode_uri_component;
 use yew::prelude::*;
 

@@ -1,8 +1,8 @@
 //! The settings. Each change replays the history.
 
 use highwater_engine::PartitionId;
-use highwater_phrase::playground::Text;
-use highwater_phrase::{Label, caption, menus};
+use highwater_messages::playground::Text;
+use highwater_messages::{Label, caption, menus};
 use highwater_playground::costs::Costs;
 use highwater_playground::glossary::Term;
 use highwater_playground::pair;
@@ -110,7 +110,7 @@ pub(crate) fn Dials(DialsProps { ui, in_force }: &DialsProps) -> Html {
     html! {
         <section class={classes!("dials", "tile", can_fold.then_some("foldable"))} aria-label={Label::Settings.text(lang)}>
             if !store.options.embed { { subject(ui, folding) } }
-            if store.timeline().pair().is_some() { <b class="dials-cluster">{ highwater_phrase::mirror::title(lang, store.timeline().shown()) }</b> }
+            if store.timeline().pair().is_some() { <b class="dials-cluster">{ highwater_messages::mirror::title(lang, store.timeline().shown()) }</b> }
             if !is_folded(Setting::ReplicationFactor) { { count(ui, Setting::ReplicationFactor, Term::Replica, rf, (at.rf, most)) } }
             if !is_folded(Setting::MinInsyncReplicas) { { count(ui, Setting::MinInsyncReplicas, Term::Minimum, min_isr, (at.min_isr, most)) } }
             <div class="dial" hidden={is_folded(Setting::UncleanElection)}>

@@ -1,8 +1,8 @@
 //! Shapes as elements: the one place where a picture meets the document.
 
+use highwater_diagram::draw::{Class, Shape, Style};
+use highwater_diagram::svg::anchor_name;
 use highwater_protocol::node_ids::NodeIds;
-use highwater_scene::draw::{Class, Shape, Style};
-use highwater_scene::svg::anchor_name;
 use yew::AttrValue;
 use yew::prelude::*;
 

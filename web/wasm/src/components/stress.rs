@@ -1,10 +1,10 @@
 //! The stress test: the share of random incidents that lose records at each position, and the mix behind it.
 
 use highwater_engine::capacity::Amount;
-use highwater_phrase::capacity;
-use highwater_phrase::metadata;
-use highwater_phrase::playground::Text;
-use highwater_phrase::{menus, tradeoffs as words};
+use highwater_messages::capacity;
+use highwater_messages::metadata;
+use highwater_messages::playground::Text;
+use highwater_messages::{menus, tradeoffs as words};
 use highwater_playground::stress::{BROKERS, Estimate, Fault, Trial, WEIGHT_MAX, describe_timing};
 use highwater_playground::{caveats, grid};
 use highwater_protocol::sorting::SharedSort;
@@ -50,7 +50,7 @@ pub(crate) fn StressTest(ui: &Ui) -> Html {
             if let Some(load) = store.choices().cluster.as_deref().and_then(Load::of) {
                 <p data-testid="stress-timing">{ describe_timing(load, lang) }</p>
             }
-            if store.timeline().pair().is_some() { <p>{ highwater_phrase::mirror::source_only(lang) }</p> }
+            if store.timeline().pair().is_some() { <p>{ highwater_messages::mirror::source_only(lang) }</p> }
             <progress max={count.to_string()} value={done.to_string()} aria-label={words::stress_progress(lang, done, count)} />
             { position_table(here.unclean, |at| cell(ui, stress, at, here)) }
             <p class="hint">

@@ -1,8 +1,8 @@
 //! Terms that can be pressed, in sentences and pictures, and the definition that they show.
 
-use highwater_phrase::{Label, glossary as words};
+use highwater_diagram::diagram::PictureTerm;
+use highwater_messages::{Label, glossary as words};
 use highwater_playground::glossary::{Term, split};
-use highwater_scene::diagram::PictureTerm;
 use yew::prelude::*;
 
 use super::Ui;

@@ -3,7 +3,7 @@
 use std::ops;
 use std::rc::Rc;
 
-use highwater_phrase::{Label, caption, moments as words, playground};
+use highwater_messages::{Label, caption, moments as words, playground};
 use highwater_playground::axis::{Axis, LENGTH};
 use highwater_playground::strip::{self, TickKind};
 use highwater_scenario::Timeline;

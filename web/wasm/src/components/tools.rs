@@ -1,7 +1,7 @@
 //! The row below the playback controls: the timeline's legend, undo, the level of detail, Make a figure and Share.
 
-use highwater_phrase::playground::{Text, redo};
-use highwater_phrase::{Label, Lang, result, tradeoffs};
+use highwater_messages::playground::{Text, redo};
+use highwater_messages::{Label, Lang, result, tradeoffs};
 use highwater_scenario::failures;
 use yew::prelude::*;
 

@@ -1,6 +1,6 @@
 //! The playback controls.
 
-use highwater_phrase::Label;
+use highwater_messages::Label;
 use highwater_scenario::Direction;
 use yew::prelude::*;
 

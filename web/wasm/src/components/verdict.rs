@@ -1,10 +1,10 @@
 //! Whether Kafka's guarantees held: which record was lost, by whom, and where its last copy is.
 
-use highwater_answers::assessment::{Assessment, Measure};
+use highwater_assessment::assessment::{Assessment, Measure};
 use highwater_engine::EventId;
 use highwater_engine::capacity::Amount;
-use highwater_phrase::tell::{self, Card};
-use highwater_phrase::{Label, capacity, caption};
+use highwater_messages::tell::{self, Card};
+use highwater_messages::{Label, capacity, caption};
 use highwater_playground::caveats;
 use highwater_scenario::Settings;
 use yew::prelude::*;

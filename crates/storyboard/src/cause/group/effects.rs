@@ -1,6 +1,7 @@
 //! Why a group skipped a record, processed it twice, or processed it out of order.
 
-use highwater_answers::assessment::Measure;
+use highwater_assessment::assessment::Measure;
+use highwater_diagram::find_record;
 use highwater_engine::application::Safeguard;
 use highwater_engine::command::Stop;
 use highwater_engine::consumer::LogEdge;
@@ -13,7 +14,6 @@ use highwater_protocol::keyless::least_where;
 use highwater_protocol::{Offset, RecordId};
 use highwater_scenario::Timeline;
 use highwater_scenario::outcome::skipped_records;
-use highwater_scene::find_record;
 
 use super::GroupDecision;
 use super::reading::Reading;

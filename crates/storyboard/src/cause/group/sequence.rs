@@ -1,10 +1,10 @@
 //! The messages that show a group's decision: those about one record, between the changes of the group's members.
 
+use highwater_diagram::sequence::{Entry, Sequence, Tone};
 use highwater_engine::{Event, Fact, Node, Stop};
-use highwater_phrase::{Lang, decisions as words};
+use highwater_messages::{Lang, decisions as words};
 use highwater_protocol::group::MemberGone;
 use highwater_scenario::Timeline;
-use highwater_scene::sequence::{Entry, Sequence, Tone};
 
 use super::reading::Reading;
 use crate::cause::Decision;

@@ -1,6 +1,6 @@
 //! Why a record waited for a group: for a member, a rebalance, the coordinator, or the records ahead of it.
 
-use highwater_answers::assessment::Measure;
+use highwater_assessment::assessment::Measure;
 use highwater_engine::client::member::GroupConsumer;
 use highwater_engine::group::CommitTime;
 use highwater_engine::group_obstacle::GroupObstacle;

@@ -1,12 +1,12 @@
 //! The services that the playground loads on demand: answers about a run, and the explorer's searches.
 //!
-//! Requests and responses are the types of `highwater-wire`. An `Err` is thrown to `web/pages/worker/services.ts`.
+//! Requests and responses are the types of `highwater-queries`. An `Err` is thrown to `web/pages/worker/services.ts`.
 
-use highwater_answers::session::Session;
+use highwater_assessment::session::Session;
 use highwater_explorer::session::KafkaSearch;
-use highwater_phrase::pack;
-use highwater_wire::answers::Request;
-use highwater_wire::explorer::{FromExplorer, ToExplorer};
+use highwater_messages::pack;
+use highwater_queries::answers::Request;
+use highwater_queries::explorer::{FromExplorer, ToExplorer};
 use serde_wasm_bindgen::{from_value, to_value};
 use wasm_bindgen::prelude::{JsValue, wasm_bindgen};
 

@@ -3,7 +3,7 @@
 use std::rc::Rc;
 
 use highwater_figure::{Division, Figure, Film, Layout, Palette, STYLE};
-use highwater_phrase::Lang;
+use highwater_messages::Lang;
 use highwater_playground::stress::{Incidents, Mix};
 use highwater_protocol::sorting::SharedSort;
 use highwater_report::{self as report, applicable_failures};

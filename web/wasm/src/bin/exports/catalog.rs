@@ -1,6 +1,6 @@
 //! Installs the catalogs, which are not part of a module.
 
-use highwater_phrase::{Lang, pack};
+use highwater_messages::{Lang, pack};
 use wasm_bindgen::prelude::{JsError, wasm_bindgen};
 
 pub(crate) fn language(tag: &str) -> Result<Lang, JsError> {

@@ -1,12 +1,12 @@
 //! The service of before.html's worker: it analyzes the input, and renders the answer.
 
-use highwater_answers::html;
-use highwater_before::cluster::{Analysis, Options, Progress, Report};
-use highwater_before::files::{Explanation, Input};
-use highwater_before::inputs::{self, AnalysisError, Checked};
-use highwater_before::markdown;
-use highwater_before::medium::{Medium, Page};
-use highwater_phrase::{Lang, cluster as text, files, pack};
+use highwater_assessment::html;
+use highwater_cluster_check::cluster::{Analysis, Options, Progress, Report};
+use highwater_cluster_check::files::{Explanation, Input};
+use highwater_cluster_check::inputs::{self, AnalysisError, Checked};
+use highwater_cluster_check::markdown;
+use highwater_cluster_check::medium::{Medium, Page};
+use highwater_messages::{Lang, cluster as text, files, pack};
 use highwater_protocol::node_ids::NodeIds;
 use highwater_web::cluster::messages::{Answer, Check, Documents, InputError, Request, Response};
 use highwater_web::cluster::{EXAMPLE, playground_href};

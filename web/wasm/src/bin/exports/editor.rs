@@ -1,7 +1,7 @@
 //! The exports for the Write page. `web/pages/write/service.d.ts` declares their types.
 
 use highwater_editor::{BlockOptions, Document};
-use highwater_phrase::Lang;
+use highwater_messages::Lang;
 use highwater_scenario::block::Reference;
 use highwater_scenario::encoding;
 use serde_wasm_bindgen::{from_value, to_value};

@@ -6,16 +6,16 @@ mod outline;
 
 use std::rc::Rc;
 
-use highwater_answers::{Answer, Block, Line, Row, html, mistakes};
+use highwater_assessment::{Answer, Block, Line, Row, html, mistakes};
+use highwater_diagram::sketch::PictureSize;
+use highwater_diagram::{Mark, describe, svg};
 use highwater_figure::{Division, Figure, Film, FilmWriter, Layout, Palette, STYLE, Take};
-use highwater_phrase::Locale;
-use highwater_phrase::{Label, Lang, result};
+use highwater_messages::Locale;
+use highwater_messages::{Label, Lang, result};
 use highwater_scenario::Settings;
 use highwater_scenario::link::{Link, Note, OWN_TEXT, compression};
 use highwater_scenario::model::Scenario;
 use highwater_scenario::settings::Setting;
-use highwater_scene::sketch::PictureSize;
-use highwater_scene::{Mark, describe, svg};
 use serde::Serialize;
 use wasm_bindgen::prelude::{JsError, JsValue, wasm_bindgen};
 

@@ -1,6 +1,6 @@
 //! The right side of the page: the status of the check, and its answer.
 
-use highwater_phrase::{checks, cluster as text};
+use highwater_messages::{checks, cluster as text};
 use yew::prelude::*;
 
 use super::{MARKDOWN_FILE, Message, Page, Status};
@@ -11,7 +11,7 @@ use crate::cluster::verdict;
 impl Page {
     pub(super) fn answer(&self) -> Html {
         let (lang, is_restart) = (self.lang, self.fields.change == Change::Restart);
-        // `highwater_answers::html` has escaped every text.
+        // `highwater_assessment::html` has escaped every text.
         let document = |html: &Option<AttrValue>| html.clone().map(Html::from_html_unchecked);
         html! {
             <div id="answer" aria-busy={self.is_busy().to_string()}>

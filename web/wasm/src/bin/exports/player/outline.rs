@@ -1,10 +1,10 @@
 //! The texts and controls of a figure.
 
-use highwater_answers::assessment::ResultLine;
-use highwater_answers::comparison::Comparison;
+use highwater_assessment::assessment::ResultLine;
+use highwater_assessment::comparison::Comparison;
 use highwater_figure::{Figure, in_sentences, offered_values};
-use highwater_phrase::playground::Text;
-use highwater_phrase::{Label, Lang, assessment, decisions, figure};
+use highwater_messages::playground::Text;
+use highwater_messages::{Label, Lang, assessment, decisions, figure};
 use highwater_scenario::settings::{Kind, Setting};
 use highwater_storyboard::label::Severity;
 use serde::Serialize;

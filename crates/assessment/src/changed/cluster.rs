@@ -1,0 +1,58 @@
+//! The names of what the clusters of two runs differ in, apart from their settings.
+
+use highwater_engine::idempotence::Idempotence;
+use highwater_messages::{Lang, capacity, menus as words};
+use highwater_scenario::model::Scenario;
+use highwater_scenario::own_cluster::ClusterShape;
+
+/// What a scenario's cluster has, and another one's does not.
+pub(super) fn differing(other: &Scenario, own: &Scenario, lang: Lang) -> Vec<String> {
+    if std::ptr::eq(other, own) {
+        return Vec::new();
+    }
+    let [other, own] = [other, own].map(|scenario| names(&ClusterShape::of(scenario), lang));
+    own.into_iter().filter(|name| !other.contains(name)).collect()
+}
+
+/// The number of consumers is left out, since it is a setting too.
+fn names(shape: &ClusterShape, lang: Lang) -> Vec<String> {
+    let brokers = match shape.brokers {
+        1 => words::one_broker(lang),
+        count => words::brokers(lang, count),
+    };
+    let racks = match (shape.racks, shape.tie_breakers) {
+        (0, _) => words::shape_no_racks(lang),
+        (1, 0) => words::shape_one_rack(lang),
+        (count, 0) => words::shape_racks(lang, count),
+        (count, _) => words::shape_tie_breaker(lang, count),
+    };
+    let controllers = match (shape.controllers, shape.is_combined) {
+        (0, _) => words::shape_always_up(lang),
+        (1, false) => words::shape_one_controller(lang),
+        (count, false) => words::shape_controllers(lang, count),
+        (1, true) => words::shape_one_combined(lang),
+        (count, true) => words::shape_combined(lang, count),
+    };
+    let retries = match shape.producer.retries {
+        Some(count) => format!("retries={count}"),
+        None => words::shape_default(lang, "retries"),
+    };
+    let idempotence = match shape.producer.idempotence {
+        Some(value) => format!("enable.idempotence={}", value == Idempotence::On),
+        None => words::shape_default(lang, "enable.idempotence"),
+    };
+    let delay = words::shape_rack_delay(lang, shape.rack_delay);
+    let mut names = vec![brokers, racks, controllers, delay, retries, idempotence];
+    if let Some(load) = shape.load {
+        names.extend([
+            capacity::size(load.size),
+            words::shape_write_rate(lang, capacity::speed(load.write_rate)),
+            words::shape_copy_speed(lang, capacity::speed(load.copy_speed)),
+            match load.producers {
+                Some(count) => format!("producers={count}"),
+                None => words::shape_many_producers(lang),
+            },
+        ]);
+    }
+    names
+}

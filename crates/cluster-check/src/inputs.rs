@@ -1,0 +1,76 @@
+//! Answers whatever an operator pastes or attaches. The command and the page both start here.
+
+use highwater_kafka_output::paste::blocks::compose::Format;
+use highwater_kafka_output::paste::blocks::{self, Block, Input};
+use highwater_messages::Lang;
+
+use crate::Objection;
+use crate::cluster::{self, Analysis, Options, Progress};
+use crate::files::{self, Explained, Explanation, explain_blocks};
+
+/// What the inputs say.
+pub enum Checked {
+    /// They have only logs, checkpoints, definitions of clusters and consumer groups.
+    Files(Explanation),
+    /// They describe topics, or have none of those files.
+    Topics { analysis: Result<Box<Analysis>, AnalysisError>, explanation: Option<Explanation> },
+}
+
+/// Why the topics were not analyzed.
+#[derive(Debug)]
+pub struct AnalysisError {
+    /// The index of the input that the error's line number refers to.
+    pub input: Option<usize>,
+    pub error: cluster::Error,
+}
+
+impl AnalysisError {
+    fn new(mut error: cluster::Error, texts: &[impl AsRef<str>]) -> AnalysisError {
+        AnalysisError { input: error.locate(texts), error }
+    }
+}
+
+/// Explains the files in the inputs, and analyzes the topics with the settings that those files give.
+///
+/// # Errors
+/// A checkpoint, a Docker Compose file or a consumer group's table is damaged or too large.
+pub fn check(
+    inputs: &[Input<'_>],
+    options: &Options,
+    lang: Lang,
+    progress: &mut dyn FnMut(Progress),
+) -> Result<Checked, files::Error> {
+    let mut blocks = blocks::read(inputs);
+    let Explained { explanation, definitions, alerts } = explain_blocks(&blocks, lang)?;
+    let Some(Block::Topics { texts, paste }) = blocks.pop() else {
+        return Ok(Checked::Files(explanation.expect("there is a block of topics or a file")));
+    };
+    let has_properties = blocks
+        .iter()
+        .any(|it| matches!(it, Block::Cluster { file, .. } if file.format == Format::Properties));
+    let analysis = match *paste {
+        Ok(mut paste) => {
+            drop(texts);
+            paste.sources.extend(has_properties.then_some("server.properties"));
+            for (topic, partition) in blocks.iter().flat_map(partitions_in) {
+                paste.inventory.add_offset(&topic, partition, 0);
+            }
+            files::definitions::add_to(&mut paste, definitions);
+            // The analysis objects only to the description as a whole, which begins in the first input.
+            Analysis::of_paste(paste, options, progress)
+                .map(|analysis| Box::new(analysis.with_alerts(alerts)))
+                .map_err(|error| AnalysisError::new(error, &[""]))
+        }
+        Err(error) => Err(AnalysisError::new(Objection::Description(error).into(), &texts)),
+    };
+    Ok(Checked::Topics { analysis, explanation })
+}
+
+/// The partitions for which a file has an offset.
+fn partitions_in(block: &Block<'_>) -> Vec<(String, u32)> {
+    match block {
+        Block::ConsumerGroup(table) => table.rows.keys().cloned().collect(),
+        Block::Checkpoint(file) => file.offsets.keys().cloned().collect(),
+        _ => Vec::new(),
+    }
+}

@@ -1,0 +1,32 @@
+//! Which texts there are: the keys in `crates/catalog/keys.txt`, as the build script reads them.
+//!
+//! A key has no text here. What is said under it is in `crates/catalog/`, at the same place in the order.
+
+macro_rules! keys {
+    ($($name:ident $values:literal $($why:ident)?;)*) => {
+        /// The name of a text.
+        #[derive(Clone, Copy, PartialEq, Eq, Debug)]
+        #[expect(clippy::enum_variant_names, reason = "some texts are about keys of the keyboard")]
+        pub(crate) enum Key {
+            $(#[doc = concat!("Is given: ", $values)] $name,)*
+        }
+
+        impl Key {
+            /// The names of the values that it is given.
+            pub(crate) const fn values(self) -> &'static str {
+                match self {
+                    $(Key::$name => $values,)*
+                }
+            }
+
+            /// Whether a why belongs to it.
+            pub(crate) const fn has_why(self) -> bool {
+                match self {
+                    $(Key::$name => !concat!($(stringify!($why))?).is_empty(),)*
+                }
+            }
+        }
+    };
+}
+
+include!(concat!(env!("OUT_DIR"), "/keys.rs"));

@@ -1,0 +1,98 @@
+//! The playground's first failure as a film, which `web/pages/playground/film.ts` plays until the module arrives.
+//!
+//! It plays the page's own store, so the page can go on from any of its frames.
+
+use std::error::Error;
+use std::fs;
+use std::path::Path;
+
+use highwater_diagram::diagram::PictureSize;
+use highwater_diagram::svg::{self, PictureHead};
+use highwater_messages::{Label, Lang, moments, result as words};
+use highwater_playground::intent::Intent;
+use highwater_playground::playback::{self, Motion};
+use highwater_playground::steps::{Step, first_link};
+use highwater_playground::store::{Beginning, Options, Store, Which};
+use serde_json::{Value, json};
+
+/// The page time from one frame to the next.
+const FRAME_MS: u32 = 33;
+/// About the room that the picture has on a phone, a tablet and a laptop.
+const SIZES: [(&str, PictureSize); 3] = [
+    ("narrow", PictureSize { width: 368, height: 314 }),
+    ("medium", PictureSize { width: 730, height: 448 }),
+    ("wide", PictureSize { width: 1296, height: 340 }),
+];
+
+pub(crate) fn write(folder: &Path) -> Result<(), Box<dyn Error>> {
+    fs::create_dir_all(folder.join("film"))?;
+    for lang in Lang::ALL {
+        for (name, size) in SIZES {
+            let path = folder.join(format!("film/{}-{name}.json", lang.tag()));
+            fs::write(path, film(size, lang).to_string())?;
+        }
+    }
+    Ok(())
+}
+
+/// A frame has only the parts that differ from the frame before.
+fn film(size: PictureSize, lang: Lang) -> Value {
+    let mut store = Store::new(Beginning {
+        link: first_link(),
+        lang,
+        motion: Motion::Full,
+        file: None,
+        options: Options::default(),
+        screen: None,
+    });
+    store.apply(Intent::Resize(size.width, size.height));
+    let (mut frames, mut shown) = (Vec::new(), json!({}));
+    let moments = store.moments().into_iter().flat_map(|moments| &moments.list);
+    let mut moments = Vec::from_iter(moments.map(|moment| json!({ "title": moment.title(lang) })));
+    loop {
+        // A paused film shows the last frame of a moment, from which it can go on at once.
+        if let Some(index) = store.moment_index() {
+            moments[index]["frame"] = json!(frames.len());
+        }
+        let mut parts = parts(&store);
+        parts.retain(|(name, part)| std::mem::replace(&mut shown[*name], json!(part)) != *part);
+        frames.push(Value::from_iter(parts));
+        if !store.is_playing() {
+            break;
+        }
+        store.apply(Intent::Tick(FRAME_MS));
+    }
+    json!({
+        "title": store.title(),
+        "tagline": moments::tagline(lang),
+        "showResult": words::show(lang),
+        "nextStep": Step::LeaderAcks.question(Some(&first_link().slug), lang),
+        "play": Label::Play.text(lang),
+        "pause": Label::Pause.text(lang),
+        "back": Label::StepBack.text(lang),
+        "step": Label::Step.text(lang),
+        "moments": moments,
+        "frameMs": FRAME_MS,
+        "frames": frames,
+    })
+}
+
+fn parts(store: &Store) -> Vec<(&'static str, String)> {
+    let (run, scenes) = (store.timeline(), store.scenes());
+    let ids = run.last().node_ids();
+    let drawing = store.run_diagram(&scenes, Which::Now, store.size.1).draw();
+    let head = PictureHead { title: Label::StageTitle.text(store.lang), style: "" };
+    let packets = store
+        .shows_packets()
+        .then(|| playback::packet_shapes(run, store.position(), store.micros(), &drawing));
+    let [_, sentence] = store.sentences().unwrap_or_default();
+    let lines =
+        store.result_lines().map(|lines| lines.map(|line| format!("{} {}", line.lead, line.text)));
+    let [what, why] = lines.unwrap_or([sentence, String::new()]);
+    vec![
+        ("picture", svg::document(&drawing.picture, &[], head, ids)),
+        ("packets", packets.iter().flatten().map(|packet| svg::element(packet, ids)).collect()),
+        ("what", what),
+        ("why", why),
+    ]
+}
