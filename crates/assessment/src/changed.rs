@@ -88,7 +88,7 @@ impl Change {
 }
 
 /// The details of a [`Change`] as an answer. `None` for settings that don't fit the script.
-pub(crate) fn since(moment: Moment<'_>, before: Settings) -> Option<Answer> {
+pub fn since(moment: Moment<'_>, before: Settings) -> Option<Answer> {
     let before = Timeline::run_to_end(Rc::clone(moment.timeline.model()), before).ok()?;
     let change = Change::new(&before, moment.timeline);
     let mut lines = change.details(moment.lang);

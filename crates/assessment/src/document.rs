@@ -248,6 +248,20 @@ fn find_word(text: &str, word: &str) -> Option<usize> {
     })
 }
 
+/// The question why an event happened, which the page and the answers ask most.
+#[must_use]
+pub fn why_event(event: u32) -> String {
+    format!("{WHY_EVENT}{event}")
+}
+
+/// Which event such a question is about, if it is one.
+#[must_use]
+pub fn event_asked(question: &str) -> Option<&str> {
+    question.strip_prefix(WHY_EVENT)
+}
+
+const WHY_EVENT: &str = "why event ";
+
 #[cfg(test)]
 mod tests {
     use super::*;

@@ -25,7 +25,7 @@ impl<'a> Moment<'a> {
     }
 
     /// The language, with the ids of the run's brokers.
-    pub(crate) fn locale(&self) -> Locale {
+    pub fn locale(&self) -> Locale {
         Locale::of(self.lang, self.timeline.last())
     }
 

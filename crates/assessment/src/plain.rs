@@ -3,9 +3,8 @@
 
 use std::fmt::Write;
 
-use highwater_queries::answers::event_asked;
-
 use crate::document::{Answer, Block, ChainStep, Line, Piece, Row, Severity};
+use crate::event_asked;
 
 /// Writes an answer.
 #[must_use]

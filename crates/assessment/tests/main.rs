@@ -1,6 +1,5 @@
 //! The crate's integration tests, in one binary.
 
-mod answers;
 mod assumptions;
 mod commits;
 mod consumers;
@@ -11,7 +10,6 @@ mod load_properties;
 mod long_runs;
 mod manual;
 mod skipping;
-mod states;
 mod traces;
 
 #[global_allocator]

@@ -11,7 +11,7 @@ use std::time::{Duration, Instant};
 use std::{env, fs, io, thread};
 
 use fastrand::Rng;
-use highwater_kafka_output::snapshot::Snapshot;
+use highwater_cluster_input::snapshot::Snapshot;
 use serde_json::{Value, json};
 
 const LOGS: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../cluster-check/tests/logs");

@@ -1,9 +1,10 @@
 //! `highwater why`, `record`, `inspect`, `danger`, `windows`: a question about a moment of a
 //! run, answered as text.
 
-use highwater_assessment::question::QuestionError;
-use highwater_assessment::{Moment, Question, danger, plain, session};
+use highwater_assessment::{Moment, danger, plain};
 use highwater_protocol::node_ids::NodeIds;
+use highwater_queries::question::QuestionError;
+use highwater_queries::{Question, session};
 use highwater_scenario::Timeline;
 
 use crate::args::{LangArgs, ScenarioArgs, TimeArgs, number};

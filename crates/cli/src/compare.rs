@@ -1,9 +1,10 @@
 //! `highwater compare`: the gain, the cost and the cause of each run beside the first.
 
 use highwater_assessment::assessment::Assessment;
+use highwater_assessment::assumptions;
 use highwater_assessment::compare::{column_name, furthest};
-use highwater_assessment::{Question, assumptions};
 use highwater_messages::{Lang, decisions};
+use highwater_queries::Question;
 use highwater_scenario::{Settings, Timeline};
 use highwater_storyboard::{Remark, Storyboard};
 

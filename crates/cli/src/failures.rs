@@ -4,13 +4,13 @@ use highwater_args::{SettingFlags, generation};
 use highwater_assessment::assessment::Assessment;
 use highwater_assessment::remarks;
 use highwater_messages::{Lang, tradeoffs as words};
-use highwater_playground::caveats;
-use highwater_playground::comparison::FailureResults;
 use highwater_protocol::Generation;
 use highwater_report::comparison;
 use highwater_scenario::Settings;
 use highwater_scenario::failures::Failure;
 use highwater_storyboard::label::{CellLabel, class_title};
+use highwater_trials::caveats;
+use highwater_trials::comparison::FailureResults;
 
 use crate::args::LangArgs;
 use crate::outcome::CommandResult;

@@ -6,8 +6,8 @@ use std::io::Read;
 use std::path::{Path, PathBuf};
 
 use highwater_cluster_check::cluster::absence_text;
+use highwater_cluster_input::snapshot::{Absence, Fact, Snapshot};
 use highwater_kafka_output::commands::shell_quote;
-use highwater_kafka_output::snapshot::{Absence, Fact, Snapshot};
 use highwater_messages::{Lang, before, grouped, snapshot as text};
 use highwater_snapshot::{Address, ClientConfig};
 

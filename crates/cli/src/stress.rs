@@ -5,10 +5,10 @@ use highwater_engine::capacity::WRITE_RATE_MAX;
 use highwater_engine::traffic::Producers;
 use highwater_input::units::{parse_rate, parse_size};
 use highwater_messages::{Label, Lang, capacity, tradeoffs as words};
-use highwater_playground::stress::{INCIDENTS_MAX, Incidents, Mix, describe_timing};
 use highwater_protocol::Generation;
 use highwater_report::stress::{self, StressReport};
 use highwater_scenario::own_cluster::Load;
+use highwater_trials::stress::{INCIDENTS_MAX, Incidents, Mix, describe_timing};
 
 use crate::args::LangArgs;
 use crate::outcome::CommandResult;
@@ -128,7 +128,7 @@ pub(crate) fn stress(args: &StressArgs) -> Result<CommandResult, CommandResult> 
     } else {
         let title = words::stress_title(lang, args.incidents);
         let (mix, caveat) =
-            (mix.describe(highwater_playground::stress::BROKERS, lang), words::stress_caveat(lang));
+            (mix.describe(highwater_trials::stress::BROKERS, lang), words::stress_caveat(lang));
         let version = crate::source::version(kafka, lang);
         let load = load.map(|load| describe_load(load, lang)).unwrap_or_default();
         format!("{title}\n{version}\n{mix}\n{load}{caveat}\n\n{}", rows(&report, lang))

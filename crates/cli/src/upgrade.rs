@@ -1,9 +1,10 @@
 //! `highwater upgrade`: what changes between two releases.
 
 use highwater_args::{FlagsWithoutVersion, versions};
-use highwater_assessment::{plain, upgrade};
+use highwater_assessment::plain;
 use highwater_protocol::KafkaVersion;
 use highwater_protocol::version::Release;
+use highwater_queries::upgrade;
 
 use crate::args::LangArgs;
 use crate::outcome::CommandResult;

@@ -8,7 +8,6 @@ use std::path::Path;
 use std::process::Command;
 use std::rc::Rc;
 
-use highwater_assessment::session::Session;
 use highwater_assessment::{narration, notices};
 use highwater_diagram::Mark;
 use highwater_diagram::diagram::PictureSize;
@@ -18,6 +17,7 @@ use highwater_messages::Lang;
 use highwater_protocol::BrokerId;
 use highwater_protocol::node_ids::NodeIds;
 use highwater_queries::answers::Request;
+use highwater_queries::session::Session;
 use highwater_scenario::Settings;
 use highwater_scenario::model::Scenario;
 use highwater_scenario::renumber::{first_partition_ids, renumber};
@@ -249,7 +249,7 @@ fn the_whole_library_is_told_and_explained_with_other_ids() {
             let explained = answers(
                 &text,
                 &run,
-                events.map(|event| highwater_queries::answers::why_event(event.id.0)),
+                events.map(|event| highwater_assessment::why_event(event.id.0)),
             );
             let steps = (0..run.len())
                 .step_by(20)

@@ -1,7 +1,8 @@
 //! Answers whatever an operator pastes or attaches. The command and the page both start here.
 
-use highwater_kafka_output::paste::blocks::compose::Format;
-use highwater_kafka_output::paste::blocks::{self, Block, Input};
+use highwater_cluster_input::paste::blocks;
+use highwater_cluster_input::paste::blocks::compose::Format;
+use highwater_cluster_input::paste::blocks::{Block, Input};
 use highwater_messages::Lang;
 
 use crate::Objection;

@@ -1,9 +1,10 @@
 //! Why a description or a plan is rejected, and how that is said.
 
-use highwater_kafka_output::described::Limit;
-use highwater_kafka_output::paste::blocks::compose::MAX_SERVICES;
-use highwater_kafka_output::paste::{self, MAX_PARTITIONS, MAX_SKIPPED};
-use highwater_kafka_output::{DescriptionError, Wanted, snapshot};
+use highwater_cluster_input::described::Limit;
+use highwater_cluster_input::paste;
+use highwater_cluster_input::paste::blocks::compose::MAX_SERVICES;
+use highwater_cluster_input::paste::{MAX_PARTITIONS, MAX_SKIPPED};
+use highwater_cluster_input::{DescriptionError, Wanted, snapshot};
 use highwater_messages::{Lang, before as text, checks, grouped};
 
 use crate::plan::{JsonWanted, Place, PlanError, PlanWanted};

@@ -1,6 +1,6 @@
 //! Makes a user's cluster into a scenario, and says where the playground differs from it.
 
-use highwater_kafka_output::paste::blocks::is_name;
+use highwater_cluster_input::paste::blocks::is_name;
 use highwater_messages::{Lang, files as text};
 use highwater_protocol::control::UncleanElection;
 use highwater_protocol::{BrokerId, KafkaVersion};

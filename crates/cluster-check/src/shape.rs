@@ -2,7 +2,7 @@
 
 mod simplified;
 
-use highwater_kafka_output::DescribedPartition;
+use highwater_cluster_input::DescribedPartition;
 use highwater_protocol::control::LastKnownElr;
 use highwater_protocol::{BrokerId, BrokerList, BrokerSet, KafkaVersion};
 

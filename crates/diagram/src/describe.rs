@@ -8,8 +8,7 @@ use highwater_protocol::BrokerId;
 
 use crate::diagram::Omitted;
 use crate::model::{
-    BrokerView, CellRun, Fate, GroupLane, LaneView, MembershipView, ProcessView, RoleView, Scene,
-    Span,
+    BrokerView, CellRun, Fate, LaneView, MembershipView, ProcessView, RoleView, Scene, Span,
 };
 
 /// The scene as a table, with the messages under way below it.

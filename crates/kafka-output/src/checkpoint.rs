@@ -83,7 +83,7 @@ impl fmt::Display for CheckpointError {
 }
 
 /// An entry of either kind. A real offset has 64 bits, more than a simulated one.
-pub(crate) enum Entry<'a> {
+pub enum Entry<'a> {
     /// A leader epoch and its start offset.
     Epoch(u32, u64),
     /// A topic, a partition and an offset.
@@ -91,7 +91,7 @@ pub(crate) enum Entry<'a> {
 }
 
 impl<'a> Entry<'a> {
-    pub(crate) fn parse(fields: &[&'a str]) -> Option<Entry<'a>> {
+    pub fn parse(fields: &[&'a str]) -> Option<Entry<'a>> {
         match *fields {
             [epoch, start] => Some(Entry::Epoch(epoch.parse().ok()?, start.parse().ok()?)),
             [topic, partition, offset] => {

@@ -1,4 +1,4 @@
-//! The text of Kafka's own tools and files, printed from a simulated cluster and, where somebody has such a text, read.
+//! The output of Kafka's tools and the files of a log directory, printed from a simulated cluster.
 //!
 //! This crate is internal to Highwater.
 //!
@@ -9,17 +9,11 @@
 
 pub mod checkpoint;
 pub mod commands;
-pub mod described;
 pub mod election;
 pub mod groups;
-pub mod paste;
 pub mod quorum;
 pub mod reassignment;
-pub mod snapshot;
 pub mod topics;
 
 pub use checkpoint::{CheckpointError, EpochLine, OffsetLine};
-pub use described::{
-    DescribedPartition, DescribedTopic, DescriptionError, Wanted, parse_description, parse_topics,
-};
 pub use topics::{Filter, describe, describe_filtered};

@@ -1,4 +1,3 @@
 //! The crate's integration tests, in one binary.
 
-mod described;
 mod texts;

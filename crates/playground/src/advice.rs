@@ -10,8 +10,7 @@ use highwater_messages::playground::{self as words, Text};
 use highwater_protocol::lag::Millis;
 use highwater_scenario::Settings;
 use highwater_scenario::model::Scenario;
-
-use crate::grid::{settings_to_play, slider_position};
+use highwater_trials::grid::{settings_to_play, slider_position};
 
 /// A shorter pause of writes does not count as an outage.
 pub const OUTAGE_MS: Millis = assessment::OUTAGE_MS;

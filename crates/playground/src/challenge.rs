@@ -6,8 +6,8 @@ use highwater_messages::Lang;
 use highwater_messages::playground::Text;
 use highwater_protocol::produce::Acks;
 use highwater_scenario::{Completion, Timeline};
+use highwater_trials::grid;
 
-use crate::grid;
 use crate::milestones::is_shrink_for_lag;
 
 /// Something to achieve in the playground.

@@ -6,9 +6,8 @@ use highwater_protocol::leader::effective_min_isr;
 use highwater_protocol::produce::Acks;
 use highwater_scenario::Settings;
 use highwater_storyboard::remedies::down_until_writes_stop;
-
-use crate::comparison::FailureScenario;
-use crate::grid::slider_position;
+use highwater_trials::comparison::FailureScenario;
+use highwater_trials::grid::slider_position;
 
 /// One line for each control.
 #[derive(Clone, PartialEq, Eq, Debug)]

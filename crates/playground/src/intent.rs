@@ -10,12 +10,12 @@ use highwater_scenario::own_cluster::ClusterChange;
 use highwater_scenario::settings::Setting;
 use highwater_scenario::sweep::Position;
 use highwater_scenario::{BranchId, Direction, PredictedValue};
+use highwater_trials::stress::Fault;
 
 use crate::actions::Action;
 use crate::glossary::Term;
 use crate::steps::Step;
 use crate::store::Detail;
-use crate::stress::Fault;
 
 /// How far a step goes.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]

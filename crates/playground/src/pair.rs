@@ -17,7 +17,7 @@ use crate::status::{Status, StatusLine};
 pub fn slider_position(run: &Timeline) -> Position {
     match run.pair().filter(|_| run.shown() == Site::Target) {
         Some(pair) => target_position(pair),
-        None => crate::grid::slider_position(run.model(), run.settings()),
+        None => highwater_trials::grid::slider_position(run.model(), run.settings()),
     }
 }
 

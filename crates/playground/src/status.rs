@@ -202,7 +202,7 @@ impl StatusLine {
             .or_else(|| under_replicated(cluster, worst?))
             .or_else(|| slow_member(cluster))
             .unwrap_or_else(|| healthy(cluster));
-        let duplicated = crate::caveats::duplicated_by_retries(cluster);
+        let duplicated = highwater_trials::caveats::duplicated_by_retries(cluster);
         let is_reordered = || user_partitions(cluster).any(|id| cluster.reordered_records(id) > 0);
         if cluster.traffic().records > 0 && (duplicated > 0 || is_reordered()) {
             return StatusLine::new(line.what, [Status::RetryHarm { duplicated }]);

@@ -8,8 +8,7 @@ use highwater_protocol::produce::Acks;
 use highwater_scenario::link::Link;
 use highwater_scenario::settings::Setting;
 use highwater_scenario::{Settings, Timeline};
-
-use crate::comparison::{FailureScenario, baseline};
+use highwater_trials::comparison::{FailureScenario, baseline};
 
 /// What the page opens on: the failure of the first step, under the usual settings and the latest release.
 #[must_use]

@@ -34,11 +34,11 @@ mod visited;
 use std::rc::Rc;
 
 use highwater_assessment::assessment::ResultLine;
-use highwater_assessment::searching::Searching;
 use highwater_engine::PartitionId;
 use highwater_messages::playground::Text;
 use highwater_messages::{Label, Lang};
 use highwater_protocol::lag::Millis;
+use highwater_queries::searching::Searching;
 use highwater_scenario::Settings;
 use highwater_scenario::Timeline;
 use highwater_scenario::budget::Exhaustion;

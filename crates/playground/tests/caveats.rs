@@ -5,14 +5,14 @@ use std::rc::Rc;
 use highwater_assessment::assessment::Assessment;
 use highwater_assessment::changed::Change;
 use highwater_messages::Lang::En;
-use highwater_playground::caveats;
-use highwater_playground::comparison::{FailureResults, FailureScenario, baseline};
-use highwater_playground::stress::{Incidents, Request};
 use highwater_scenario::failures::Failure;
 use highwater_scenario::model::Scenario;
 use highwater_scenario::own_cluster::ClusterChange;
 use highwater_scenario::{Settings, Timeline};
 use highwater_storyboard::label::CellLabel;
+use highwater_trials::caveats;
+use highwater_trials::comparison::{FailureResults, FailureScenario, baseline};
+use highwater_trials::stress::{Incidents, Request};
 
 fn play(lines: &str, settings: &str) -> Timeline {
     let text = format!(

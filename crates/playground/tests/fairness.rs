@@ -4,7 +4,6 @@ use std::rc::Rc;
 
 use highwater_engine::{Command, Node, PartitionId};
 use highwater_messages::Lang::En;
-use highwater_playground::comparison::{FailureResults, FailureScenario, baseline};
 use highwater_protocol::BrokerId;
 use highwater_protocol::lag::Millis;
 use highwater_scenario::failures::{Failure, FailureClass};
@@ -12,6 +11,7 @@ use highwater_scenario::own_cluster::{ClusterChange, SiteLayout};
 use highwater_scenario::recording::FrameCause;
 use highwater_scenario::{Settings, Timeline};
 use highwater_storyboard::label::{CellLabel, Severity};
+use highwater_trials::comparison::{FailureResults, FailureScenario, baseline};
 
 fn settings(text: &str) -> Settings {
     Settings::read(&format!("kafka=4.4&{text}")).unwrap()

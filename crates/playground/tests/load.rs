@@ -11,12 +11,12 @@ use highwater_messages::Lang::{En, Ko};
 use highwater_playground::charts::Sample;
 use highwater_playground::intent::Intent;
 use highwater_playground::store::{Notice, Store};
-use highwater_playground::stress::{Estimate, Incidents, Trial, play_scenario};
 use highwater_playground::strip;
 use highwater_scenario::link::{Link, OWN_TEXT};
 use highwater_scenario::own_cluster::{ClusterChange, Load};
 use highwater_scenario::sweep::Position;
 use highwater_scenario::{ScriptEnd, Settings};
+use highwater_trials::stress::{Estimate, Incidents, Trial, play_scenario};
 
 use crate::intents::{crash, open, pictures, result, set};
 

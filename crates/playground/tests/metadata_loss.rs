@@ -6,16 +6,18 @@ use highwater_assessment::assessment::{Assessment, Severity};
 use highwater_assessment::notices;
 use highwater_messages::Lang::En;
 use highwater_messages::Locale;
-use highwater_playground::comparison::{FailureResult, FailureResults, FailureScenario};
+use highwater_playground::advice;
 use highwater_playground::intent::Intent;
-use highwater_playground::stress::{self, Incidents, Mix};
-use highwater_playground::{advice, caveats};
 use highwater_scenario::failures::Failure;
 use highwater_scenario::model::Scenario;
 use highwater_scenario::sweep::Position;
 use highwater_scenario::{Settings, Timeline, library};
 use highwater_storyboard::label::CellLabel;
 use highwater_storyboard::result::RunResult;
+use highwater_trials::caveats;
+use highwater_trials::comparison::{FailureResult, FailureResults, FailureScenario};
+use highwater_trials::stress;
+use highwater_trials::stress::{Incidents, Mix};
 
 fn cluster(kafka: &str) -> Scenario {
     let text = format!(

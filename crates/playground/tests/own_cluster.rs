@@ -7,16 +7,16 @@ use highwater_engine::idempotence::Idempotence;
 use highwater_engine::{Command, Node, PartitionId, Stop};
 use highwater_messages::Lang;
 use highwater_playground::actions::{Action, MenuItem, broker_menu, consumer_menu};
-use highwater_playground::comparison::{FailureResult, FailureResults, FailureScenario};
 use highwater_playground::operations::Operations;
 use highwater_playground::shape;
-use highwater_playground::stress::Incidents;
 use highwater_protocol::{BrokerId, KafkaVersion};
 use highwater_scenario::failures::Failure;
 use highwater_scenario::model::Scenario;
 use highwater_scenario::own_cluster::{ChangedCluster, ClusterChange as Change, SiteLayout};
 use highwater_scenario::{Completion, Settings, Timeline, history};
 use highwater_storyboard::label::CellLabel;
+use highwater_trials::comparison::{FailureResult, FailureResults, FailureScenario};
+use highwater_trials::stress::Incidents;
 
 fn latest() -> Settings {
     Settings::of_kafka(KafkaVersion::latest())

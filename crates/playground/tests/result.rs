@@ -11,12 +11,12 @@ use highwater_diagram::stage::Stage;
 use highwater_diagram::svg::{self, PictureHead};
 use highwater_messages::Lang::En;
 use highwater_playground::alternatives::alternatives;
-use highwater_playground::comparison::{FailureResults, FailureScenario};
 use highwater_playground::steps::Step;
 use highwater_scenario::failures::Failure;
 use highwater_scenario::model::Scenario;
 use highwater_scenario::{Settings, Timeline, library};
 use highwater_storyboard::result::{RunResult, Side, write_state};
+use highwater_trials::comparison::{FailureResults, FailureScenario};
 
 /// Every step of one setting from 3 / 2 / all.
 pub(crate) const STEPS: [&str; 9] =

@@ -184,6 +184,6 @@ fn a_duplicate_from_an_outbox_is_not_blamed_on_retries() {
     let mut run = play("", lines, "");
     let caption = caption_at(&mut run, 40, Lang::En);
     assert_eq!(run.outcome().duplicated, 1);
-    assert_eq!(highwater_playground::caveats::duplicated_by_retries(run.last()), 0);
+    assert_eq!(highwater_trials::caveats::duplicated_by_retries(run.last()), 0);
     assert!(!caption.contains("Retries"), "{caption}");
 }

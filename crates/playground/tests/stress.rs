@@ -2,11 +2,11 @@
 
 use std::rc::Rc;
 
-use highwater_playground::stress::{Estimate, Fault, Incidents, Mix, Trial, play};
 use highwater_scenario::Settings;
 use highwater_scenario::Timeline;
 use highwater_scenario::model::Scenario;
 use highwater_scenario::sweep::Position;
+use highwater_trials::stress::{Estimate, Fault, Incidents, Mix, Trial, play};
 
 fn at(rf: u8, min_isr: u8, unclean: bool) -> Position {
     Position { rf, min_isr, unclean }

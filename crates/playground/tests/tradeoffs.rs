@@ -7,12 +7,12 @@ use highwater_assessment::comparison::Comparison;
 use highwater_engine::{Fact, PartitionId};
 use highwater_messages::Lang;
 use highwater_playground::charts::{self, Charts};
-use highwater_playground::comparison::{FailureResult, FailureResults, FailureScenario, baseline};
 use highwater_playground::costs::Costs;
 use highwater_scenario::Settings;
 use highwater_scenario::failures::Failure;
 use highwater_scenario::{RunOutcome, Timeline};
 use highwater_storyboard::label::CellLabel;
+use highwater_trials::comparison::{FailureResult, FailureResults, FailureScenario, baseline};
 
 fn failure(name: &str) -> FailureScenario {
     FailureScenario::new(Failure::named(name).unwrap(), None)

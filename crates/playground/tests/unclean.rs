@@ -3,10 +3,10 @@
 use std::rc::Rc;
 
 use highwater_assessment::assessment::{Assessment, Setup};
-use highwater_playground::stress::Incidents;
 use highwater_scenario::model::Scenario;
 use highwater_scenario::sweep::Position;
 use highwater_scenario::{Settings, Timeline, library};
+use highwater_trials::stress::Incidents;
 
 /// Returns how many runs are reused, after comparing each with the run that it replaces.
 fn reused_runs(scenario: Scenario, base: &str, sizes: &[(u8, u8)]) -> usize {

@@ -82,17 +82,3 @@ pub struct Answered {
 
 /// The prefix of a question about the target of a pair.
 pub const ABOUT_TARGET: &str = "target ";
-
-/// The question why an event happened, which the page and the answers ask most.
-#[must_use]
-pub fn why_event(event: u32) -> String {
-    format!("{WHY_EVENT}{event}")
-}
-
-/// Which event such a question is about, if it is one.
-#[must_use]
-pub fn event_asked(question: &str) -> Option<&str> {
-    question.strip_prefix(WHY_EVENT)
-}
-
-const WHY_EVENT: &str = "why event ";

@@ -1,9 +1,9 @@
 //! The texts that an answer's buttons carry.
 
+use highwater_assessment::{event_asked, why_event};
 use highwater_explorer::kafka::Guard;
 use highwater_explorer::map::Measure;
 use highwater_queries::SearchButton;
-use highwater_queries::answers::{event_asked, why_event};
 
 #[test]
 fn a_search_button_round_trips() {

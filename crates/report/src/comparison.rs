@@ -4,14 +4,14 @@ use std::cell::RefCell;
 
 use highwater_assessment::assessment::Assessment;
 use highwater_messages::Lang;
-use highwater_playground::comparison::{FailureResult, FailureResults, FailureScenario, baseline};
-use highwater_playground::grid::slider_position;
 use highwater_protocol::produce::Acks;
 use highwater_protocol::sorting::SharedSort;
 use highwater_scenario::RunOutcome;
 use highwater_scenario::Settings;
 use highwater_scenario::failures::{Failure, FailureClass};
 use highwater_scenario::sweep::Position;
+use highwater_trials::comparison::{FailureResult, FailureResults, FailureScenario, baseline};
+use highwater_trials::grid::slider_position;
 use serde::Serialize;
 
 use crate::version::Version;

@@ -2,13 +2,14 @@
 
 use std::collections::BTreeMap;
 
-use highwater_playground::stress::{self, Estimate, Fault, INCIDENTS_MAX, Incidents, Trial};
 use highwater_protocol::lag::Millis;
 use highwater_protocol::produce::Acks;
 use highwater_protocol::sorting::InsertAll;
 use highwater_scenario::Settings;
 use highwater_scenario::own_cluster::Load;
 use highwater_scenario::sweep::Position;
+use highwater_trials::stress;
+use highwater_trials::stress::{Estimate, Fault, INCIDENTS_MAX, Incidents, Trial};
 use serde::Serialize;
 
 use crate::version::Version;

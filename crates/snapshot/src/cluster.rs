@@ -7,7 +7,7 @@ mod tunnel;
 use std::collections::BTreeSet;
 use std::time::SystemTime;
 
-use highwater_kafka_output::snapshot::{
+use highwater_cluster_input::snapshot::{
     Absence, Broker, FORMAT, Fact, Mode, Releases, Snapshot, Topic, VERSION,
 };
 

@@ -2,7 +2,7 @@
 
 use std::time::Duration;
 
-use highwater_kafka_output::paste::{MAX_BROKERS, MAX_PARTITIONS};
+use highwater_cluster_input::paste::{MAX_BROKERS, MAX_PARTITIONS};
 use highwater_messages::{Lang, grouped, snapshot as text};
 
 use crate::Address;

@@ -3,7 +3,7 @@
 //! This crate is internal to Highwater.
 //!
 //! It sends only the read requests in `requests.rs`, to the given addresses and to the brokers that those advertise.
-//! It decides nothing about safety: the result is the file of `highwater_kafka_output::snapshot`.
+//! It decides nothing about safety: the result is the file of `highwater_cluster_input::snapshot`.
 
 mod address;
 mod cluster;

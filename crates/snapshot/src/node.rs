@@ -7,7 +7,7 @@ mod sizes;
 
 use std::time::Duration;
 
-use highwater_kafka_output::snapshot::{Absence, Fact};
+use highwater_cluster_input::snapshot::{Absence, Fact};
 use kacrab_protocol::generated::ErrorCode;
 
 use crate::connection::Connection;

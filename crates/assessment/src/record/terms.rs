@@ -4,12 +4,12 @@ use highwater_engine::Fact;
 use highwater_engine::ledger::Append;
 use highwater_messages::fate::{RecordStatement as Said, Term};
 use highwater_messages::{Label, caption, fate, tell};
-use highwater_queries::answers::why_event;
 
 use super::history::{History, Statement};
 use super::replicas::When;
 use super::subject::RecordSubject;
 use crate::document::{Line, Piece};
+use crate::why_event;
 
 /// Every term with what is said of it.
 pub(super) fn of(subject: &RecordSubject<'_>, history: &History) -> Vec<(String, Line)> {

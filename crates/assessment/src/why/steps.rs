@@ -29,7 +29,7 @@ pub(crate) fn of(past: Past<'_>, head: EventId, lang: Lang) -> Vec<ChainStep> {
         let mut step = step(past, *id, lang)?;
         // Its own chain may have more to tell than there was room for.
         if *id != head && root::told_by(past, *id).is_none() {
-            let question = highwater_queries::answers::why_event(id.0);
+            let question = crate::why_event(id.0);
             step.what.0.push(Piece::Text(" ".to_owned()));
             step.what.0.push(Piece::Ask(Term::Why.text(lang).to_owned(), question));
         }

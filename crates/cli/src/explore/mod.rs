@@ -14,12 +14,12 @@ mod turns;
 use std::fmt::Write as _;
 use std::time::{Duration, Instant};
 
-use highwater_assessment::found::with_captions;
 use highwater_explorer::session::{
     KafkaSearch, Report, SearchAnswer, SearchRequest, SearchSession, Stage, Violation,
 };
 use highwater_messages::{Lang, Locale};
 use highwater_messages::{mirror, tiers};
+use highwater_queries::found::with_captions;
 use highwater_scenario::Settings;
 
 pub(crate) use args::ExploreArgs;

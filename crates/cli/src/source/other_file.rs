@@ -1,9 +1,10 @@
 //! Recognizes a file that is meant for another command.
 
+use highwater_cluster_input::Wanted;
+use highwater_cluster_input::described::Limit;
+use highwater_cluster_input::paste::blocks;
+use highwater_cluster_input::paste::blocks::{Block, Input};
 use highwater_input::is_log;
-use highwater_kafka_output::Wanted;
-use highwater_kafka_output::described::Limit;
-use highwater_kafka_output::paste::blocks::{self, Block, Input};
 use highwater_scenario::block::line_of;
 
 use super::shell_word;

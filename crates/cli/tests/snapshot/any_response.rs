@@ -46,7 +46,7 @@ impl Damaged {
             Ok(snapshot) => {
                 let json = snapshot.to_json();
                 serde_json::from_str::<serde_json::Value>(&json).unwrap();
-                drop(highwater_kafka_output::paste::read(&json));
+                drop(highwater_cluster_input::paste::read(&json));
             }
             Err(error) => assert!(error.say(Lang::En).starts_with("127.0.0.1:")),
         }

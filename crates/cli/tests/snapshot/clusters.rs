@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 use std::sync::atomic::{AtomicBool, Ordering};
 
 use bytes::{Bytes, BytesMut};
-use highwater_kafka_output::paste;
+use highwater_cluster_input::paste;
 use kacrab_protocol::generated::{
     DescribeLogDirsResponseData, DescribeQuorumResponseData, ErrorCode,
 };

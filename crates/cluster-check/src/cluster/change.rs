@@ -2,7 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet, HashMap};
 
-use highwater_kafka_output::{DescriptionError, Wanted};
+use highwater_cluster_input::{DescriptionError, Wanted};
 use highwater_protocol::sorting::InsertAll;
 
 use super::Risk;

@@ -8,7 +8,7 @@ mod findings;
 use std::cmp::Reverse;
 use std::collections::BTreeSet;
 
-use highwater_kafka_output::paste::Doubt;
+use highwater_cluster_input::paste::Doubt;
 use highwater_protocol::catch_up::CatchUp;
 use highwater_protocol::sorting::{InsertAll, SharedSort};
 

@@ -1,6 +1,6 @@
 //! Finds a cluster-wide `min.insync.replicas` that is too low for the topics that inherit it.
 
-use highwater_kafka_output::paste::MIN_ISR;
+use highwater_cluster_input::paste::MIN_ISR;
 
 use super::advice::Readiness;
 use super::{Analysis, Question};

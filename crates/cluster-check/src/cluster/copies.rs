@@ -5,7 +5,7 @@ mod replicas;
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use highwater_kafka_output::DescribedPartition;
+use highwater_cluster_input::DescribedPartition;
 use highwater_protocol::catch_up::{Bytes, CatchUp, Move, Throttle, estimate, sufficient_throttle};
 use highwater_protocol::throttle::stalling_write_rate;
 

@@ -2,8 +2,8 @@
 
 use std::collections::BTreeSet;
 
-use highwater_kafka_output::paste::inventory::Inventory;
-use highwater_kafka_output::paste::{MIN_ISR, PastedTopic};
+use highwater_cluster_input::paste::inventory::Inventory;
+use highwater_cluster_input::paste::{MIN_ISR, PastedTopic};
 use highwater_protocol::control::configs::{DEFAULT_MIN_ISR, elr_safety_records};
 use highwater_protocol::sorting::InsertAll;
 

@@ -1,6 +1,6 @@
 //! Why an input or an option is rejected.
 
-use highwater_kafka_output::Wanted;
+use highwater_cluster_input::Wanted;
 use highwater_messages::{Lang, before as text, checks, copies};
 
 use crate::Objection;

@@ -5,8 +5,8 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use highwater_kafka_output::paste::PastedTopic;
-use highwater_kafka_output::paste::inventory::BrokerSettings;
+use highwater_cluster_input::paste::PastedTopic;
+use highwater_cluster_input::paste::inventory::BrokerSettings;
 
 /// One setting on all brokers.
 pub(super) struct Inherited {

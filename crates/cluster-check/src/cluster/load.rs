@@ -2,10 +2,10 @@
 
 use std::collections::BTreeMap;
 
+use highwater_cluster_input::DescribedPartition;
+use highwater_cluster_input::paste::inventory::{Rate, Throttle};
+use highwater_cluster_input::paste::throttles;
 use highwater_input::units::{parse_rate, parse_size};
-use highwater_kafka_output::DescribedPartition;
-use highwater_kafka_output::paste::inventory::{Rate, Throttle};
-use highwater_kafka_output::paste::throttles;
 use highwater_protocol::catch_up::Bytes;
 
 use super::model::Model;

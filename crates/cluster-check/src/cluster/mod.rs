@@ -39,7 +39,8 @@ mod wording;
 
 use std::collections::BTreeMap;
 
-use highwater_kafka_output::paste::{self, Paste};
+use highwater_cluster_input::paste;
+use highwater_cluster_input::paste::Paste;
 use highwater_protocol::sorting::SharedSort;
 
 pub use error::Error;

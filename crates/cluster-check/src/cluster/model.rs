@@ -16,12 +16,12 @@ mod volumes;
 use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 
-use highwater_kafka_output::described::Limit;
-use highwater_kafka_output::paste::inventory::{
+use highwater_cluster_input::described::Limit;
+use highwater_cluster_input::paste::inventory::{
     BrokerSettings, Inventory, QuorumState, ReleaseFacts, Volume,
 };
-use highwater_kafka_output::paste::{Doubt, MAX_PARTITIONS, MIN_ISR, Paste, PastedTopic, UNCLEAN};
-use highwater_kafka_output::{DescribedPartition, DescriptionError, Wanted};
+use highwater_cluster_input::paste::{Doubt, MAX_PARTITIONS, MIN_ISR, Paste, PastedTopic, UNCLEAN};
+use highwater_cluster_input::{DescribedPartition, DescriptionError, Wanted};
 use highwater_protocol::KafkaVersion;
 use highwater_protocol::control::configs::DEFAULT_MIN_ISR;
 use highwater_protocol::sorting::SharedSort;

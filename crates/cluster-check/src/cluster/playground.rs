@@ -2,8 +2,8 @@
 
 use std::collections::BTreeMap;
 
+use highwater_cluster_input::paste::Features;
 use highwater_kafka_output::commands::release_of;
-use highwater_kafka_output::paste::Features;
 use highwater_messages::{Lang, before as text};
 use highwater_protocol::KafkaVersion;
 use highwater_protocol::sorting::SharedSort;

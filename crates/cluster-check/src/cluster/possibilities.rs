@@ -2,9 +2,9 @@
 
 use std::collections::BTreeSet;
 
-use highwater_kafka_output::paste::PastedTopic;
-use highwater_kafka_output::paste::blocks::quote;
-use highwater_kafka_output::paste::inventory::BrokerSettings;
+use highwater_cluster_input::paste::PastedTopic;
+use highwater_cluster_input::paste::blocks::quote;
+use highwater_cluster_input::paste::inventory::BrokerSettings;
 use highwater_protocol::KafkaVersion;
 use highwater_protocol::sorting::{InsertAll, SharedSort};
 

@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 use std::rc::Rc;
 
-use highwater_kafka_output::paste::Hint;
+use highwater_cluster_input::paste::Hint;
 use highwater_protocol::KafkaVersion;
 use highwater_protocol::quorum::is_majority;
 use highwater_protocol::sorting::InsertAll;

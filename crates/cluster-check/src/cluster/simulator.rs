@@ -4,8 +4,8 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 
 use foldhash::HashMap;
-use highwater_kafka_output::DescribedPartition;
-use highwater_kafka_output::described::Limit;
+use highwater_cluster_input::DescribedPartition;
+use highwater_cluster_input::described::Limit;
 use highwater_protocol::{BrokerSet, Generation, KafkaVersion};
 
 use super::effects::{self, Effects, Stage, State};

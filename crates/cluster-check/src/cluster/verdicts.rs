@@ -2,8 +2,8 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use highwater_cluster_input::paste::Hint;
 use highwater_explorer::map::Fewest;
-use highwater_kafka_output::paste::Hint;
 use highwater_protocol::BrokerSet;
 use highwater_protocol::sorting::{InsertAll, SharedSort};
 

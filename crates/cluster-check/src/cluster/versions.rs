@@ -1,7 +1,7 @@
 //! The versions of Kafka that the input allows.
 
-use highwater_kafka_output::paste::inventory::ReleaseFacts;
-use highwater_kafka_output::paste::{Hint, Paste};
+use highwater_cluster_input::paste::inventory::ReleaseFacts;
+use highwater_cluster_input::paste::{Hint, Paste};
 use highwater_protocol::Generation::{self, Elr, Hw, Kip101, Kip279, Kip320, Strict};
 use highwater_protocol::KafkaVersion;
 use highwater_protocol::version::{MetadataMode, Release};

@@ -3,7 +3,7 @@
 use std::cmp::Reverse;
 use std::collections::BTreeSet;
 
-use highwater_kafka_output::paste::blocks::group::{Owner, Row, Table};
+use highwater_cluster_input::paste::blocks::group::{Owner, Row, Table};
 use highwater_messages::{Lang, files as text, grouped};
 use highwater_protocol::sorting::{InsertAll, SharedSort};
 

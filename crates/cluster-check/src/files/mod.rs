@@ -12,9 +12,9 @@ mod view;
 
 use std::cmp::Reverse;
 
-use highwater_kafka_output::paste::blocks::Block;
-use highwater_kafka_output::paste::blocks::compose::Format;
-pub use highwater_kafka_output::paste::blocks::{Input, MAX_BYTES};
+use highwater_cluster_input::paste::blocks::Block;
+use highwater_cluster_input::paste::blocks::compose::Format;
+pub use highwater_cluster_input::paste::blocks::{Input, MAX_BYTES};
 use highwater_messages::{Lang, before};
 use highwater_protocol::sorting::SharedSort;
 

@@ -1,9 +1,9 @@
 //! Puts the readers' errors into words.
 
-use highwater_kafka_output::paste::MAX_SKIPPED;
-use highwater_kafka_output::paste::blocks::checkpoint::{MAX_EPOCHS, MAX_FILES};
-use highwater_kafka_output::paste::blocks::compose::MAX_SERVICES;
-use highwater_kafka_output::paste::blocks::{Expected, FileError, MAX_BYTES, Problem};
+use highwater_cluster_input::paste::MAX_SKIPPED;
+use highwater_cluster_input::paste::blocks::checkpoint::{MAX_EPOCHS, MAX_FILES};
+use highwater_cluster_input::paste::blocks::compose::MAX_SERVICES;
+use highwater_cluster_input::paste::blocks::{Expected, FileError, MAX_BYTES, Problem};
 use highwater_messages::{Lang, before, files as text, grouped};
 
 use super::view::Error;

@@ -1,7 +1,7 @@
 //! What holds for any bytes as a paste. The fuzz target runs this, too.
 
+use highwater_cluster_input::paste;
 use highwater_input::decode_lossy;
-use highwater_kafka_output::paste;
 
 pub(crate) fn any(bytes: &[u8]) {
     let text = decode_lossy(bytes);

@@ -2,7 +2,7 @@
 
 use highwater_cluster_check::cluster::Risk;
 use highwater_cluster_check::read_plan;
-use highwater_kafka_output::paste;
+use highwater_cluster_input::paste;
 use highwater_messages::Lang;
 use serde_json::json;
 

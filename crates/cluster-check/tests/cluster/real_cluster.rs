@@ -6,7 +6,7 @@
 use std::collections::BTreeSet;
 
 use highwater_cluster_check::cluster::{Effect, Finding, Question, Report};
-use highwater_kafka_output::paste;
+use highwater_cluster_input::paste;
 use serde_json::json;
 
 use super::{played, read, report};

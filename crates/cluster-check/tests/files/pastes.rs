@@ -1,7 +1,8 @@
 use highwater_cluster_check::files::examples::{COMPOSE, CONSUMER_GROUP, EPOCHS, HIGH_WATERMARKS};
 use highwater_cluster_check::files::{Input, MAX_BYTES};
+use highwater_cluster_input::paste::blocks;
+use highwater_cluster_input::paste::blocks::Block;
 use highwater_input::decode_lossy;
-use highwater_kafka_output::paste::blocks::{self, Block};
 use proptest::prelude::*;
 use proptest::sample::{Index, select};
 

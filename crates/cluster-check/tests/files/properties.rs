@@ -3,8 +3,9 @@
 use highwater_cluster_check::cluster::Options;
 use highwater_cluster_check::files::Input;
 use highwater_cluster_check::inputs::{Checked, check};
-use highwater_kafka_output::paste::blocks::compose::Format;
-use highwater_kafka_output::paste::blocks::{self, Block};
+use highwater_cluster_input::paste::blocks;
+use highwater_cluster_input::paste::blocks::Block;
+use highwater_cluster_input::paste::blocks::compose::Format;
 use highwater_messages::Lang;
 
 use super::sections;

@@ -6,7 +6,7 @@ use std::fmt;
 use highwater_cluster_check::cluster::{CopyEstimate, Options, Risk};
 use highwater_cluster_check::files::Input;
 use highwater_cluster_check::inputs::{Checked, check};
-use highwater_kafka_output::paste::inventory::Inventory;
+use highwater_cluster_input::paste::inventory::Inventory;
 use highwater_messages::Lang;
 use serde_json::Value;
 

@@ -6,8 +6,8 @@ mod rows;
 
 use std::collections::BTreeSet;
 
-use highwater_kafka_output::paste::Doubt;
-use highwater_kafka_output::paste::inventory::{
+use highwater_cluster_input::paste::Doubt;
+use highwater_cluster_input::paste::inventory::{
     BrokerFact, ClusterFact, Inventory, PartitionFact, TopicFact,
 };
 

@@ -1,7 +1,7 @@
 //! A schedule as a scenario: the plan, and at its end what is to be seen then.
 //!
 //! The engine must come to the same verdict, and the tests of the command line see that it does. Each step begins
-//! with a caption such as `4. power-cut 0`, which `highwater_assessment::found` replaces with a sentence.
+//! with a caption such as `4. power-cut 0`, which `highwater_queries::found` replaces with a sentence.
 
 use highwater_engine::command::{Election, Produce};
 use highwater_engine::config::{Preload, Timings};

@@ -7,12 +7,12 @@ use highwater_assessment::assessment::{Measure, times_differ};
 use highwater_assessment::comparison::Comparison;
 use highwater_lab::totals::{Period, Totals};
 use highwater_lab::witness::Witness;
-use highwater_playground::comparison::{FailureScenario, baseline};
 use highwater_playground::steps::{Step, first_link};
 use highwater_protocol::KafkaVersion;
 use highwater_scenario::failures::Failure;
 use highwater_scenario::link::Link;
 use highwater_scenario::{Settings, Timeline};
+use highwater_trials::comparison::{FailureScenario, baseline};
 
 use super::{read, recordings};
 

@@ -6,9 +6,9 @@ use highwater_engine::traffic::{BlockCause, Slowdown};
 use highwater_messages::metadata;
 use highwater_messages::tiers;
 use highwater_messages::{Lang, Locale, Sentence, capacity, status as words};
+use highwater_trials::caveats;
 
 use super::{Status, StatusLine};
-use crate::caveats;
 
 impl StatusLine {
     pub(crate) fn sentence(&self, cluster: &Cluster, lang: Lang) -> Sentence {

@@ -121,7 +121,7 @@ impl Store {
             .filter(|_| state.is_forgotten(batch.partition))
             .map(|(event, _)| *event);
         let question = match batch.lost_in.or(metadata_lost) {
-            Some(event) => highwater_queries::answers::why_event(event.0),
+            Some(event) => highwater_assessment::why_event(event.0),
             None => format!("record {}", state.ledger().record_name(batch.first)),
         };
         self.ask(question.into());

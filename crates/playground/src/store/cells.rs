@@ -6,9 +6,9 @@ use std::rc::Rc;
 use highwater_assessment::assessment::Assessment;
 use highwater_engine::table::SmallMap;
 use highwater_scenario::Settings;
+use highwater_trials::grid::Request;
 
 use super::Store;
-use crate::grid::Request;
 use crate::intent::Panel;
 
 /// How many runs the worker gets at once. Newer settings wait for at most that many.

@@ -11,11 +11,11 @@ use highwater_scenario::failures::{Failure, HEALTHY};
 use highwater_scenario::history;
 use highwater_scenario::model::Scenario;
 use highwater_storyboard::faults::has_fault;
+use highwater_trials::comparison::FailureScenario;
 
 use super::grid::EXAMPLE;
 use super::visited::Visit;
 use super::{Choices, Grid, Source, Store, Which};
-use crate::comparison::FailureScenario;
 use crate::playback::{Playback, Stop};
 use crate::runs::Runs;
 use crate::strip::{self, Tick};

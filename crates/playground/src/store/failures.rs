@@ -6,9 +6,9 @@ use highwater_assessment::assessment::Assessment;
 use highwater_scenario::Settings;
 use highwater_scenario::failures::{Failure, HEALTHY};
 use highwater_scenario::link::{Link, OWN_TEXT};
+use highwater_trials::comparison::{FailureResults, FailureScenario, baseline};
 
 use super::Store;
-use crate::comparison::{FailureResults, FailureScenario, baseline};
 use crate::steps::Step;
 
 impl Store {

@@ -6,10 +6,10 @@ use highwater_assessment::assessment::Assessment;
 use highwater_scenario::Settings;
 use highwater_scenario::model::Scenario;
 use highwater_scenario::settings::Setting;
+use highwater_trials::comparison::FailureScenario;
+use highwater_trials::grid::settings_to_play;
 
 use super::{Choices, Source, Store};
-use crate::comparison::FailureScenario;
-use crate::grid::settings_to_play;
 
 /// The failure that the grid shows until something has happened.
 pub(super) const EXAMPLE: &str = "first-two-disks-die";

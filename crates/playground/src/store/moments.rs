@@ -1,9 +1,9 @@
 //! The moment that is shown, going from one to another, and Why?.
 
+use highwater_assessment::why_event;
 use highwater_diagram::sequence::{Entry, Sequence};
 use highwater_engine::broker::Broker;
 use highwater_messages::{Locale, result as words};
-use highwater_queries::answers::why_event;
 use highwater_scenario::Direction;
 use highwater_storyboard::moments::{Moment, MomentKind, Moments};
 

@@ -2,9 +2,9 @@
 
 use highwater_scenario::Settings;
 use highwater_scenario::link::Link;
+use highwater_trials::comparison::{FailureScenario, baseline};
 
 use super::Store;
-use crate::comparison::{FailureScenario, baseline};
 use crate::contrast::Contrast;
 use crate::prevention::Prevention;
 use crate::steps::Step;

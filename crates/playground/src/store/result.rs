@@ -6,10 +6,10 @@ use highwater_protocol::KafkaVersion;
 use highwater_storyboard::cause::{DecisionKind, Question};
 use highwater_storyboard::label::Severity;
 use highwater_storyboard::result::{CopiesResult, RunResult};
+use highwater_trials::comparison::FailureScenario;
 
 use super::{Choices, Store};
 use crate::caption::{Level, last_violation};
-use crate::comparison::FailureScenario;
 use crate::intent::Partitions;
 use crate::playback::Motion;
 use crate::steps::Step;

@@ -2,8 +2,6 @@
 
 use std::rc::Rc;
 
-use highwater_assessment::found::{with_captions, with_healed_links};
-use highwater_assessment::searching::{FAULTS_MAX, SearchStage, Searching, Under, step_caption};
 use highwater_explorer::kafka::Forbidden;
 use highwater_explorer::map::MapBounds;
 use highwater_messages::Locale;
@@ -12,6 +10,8 @@ use highwater_protocol::control::UncleanElection;
 use highwater_protocol::node_ids::NodeIds;
 use highwater_queries::SearchButton;
 use highwater_queries::explorer::{Finding, Search};
+use highwater_queries::found::{with_captions, with_healed_links};
+use highwater_queries::searching::{FAULTS_MAX, SearchStage, Searching, Under, step_caption};
 use highwater_scenario::Settings;
 use highwater_scenario::failures::HEALTHY;
 use highwater_scenario::renumber::first_partition_ids;

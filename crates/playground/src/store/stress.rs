@@ -7,11 +7,11 @@ use highwater_scenario::Text;
 use highwater_scenario::link::{Link, OWN_TEXT};
 use highwater_scenario::model::Scenario;
 use highwater_scenario::sweep::{Position, RF_MAX};
+use highwater_trials::grid::slider_position;
+use highwater_trials::stress::{Incidents, Request, Trial, base_settings};
 
 use super::Store;
-use crate::grid::slider_position;
 use crate::intent::{Panel, StressChange};
-use crate::stress::{Incidents, Request, Trial, base_settings};
 
 /// How many incidents a worker gets at once.
 const BATCH: u32 = 2;

@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 use std::thread;
 use std::time::Duration;
 
-use highwater_kafka_output::snapshot::{Absence, Broker};
+use highwater_cluster_input::snapshot::{Absence, Broker};
 
 use crate::error::Error;
 use crate::node::{BrokerConfig, Listed, Node, View, optional};

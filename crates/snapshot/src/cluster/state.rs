@@ -6,7 +6,9 @@
 use std::thread;
 use std::time::Duration;
 
-use highwater_kafka_output::snapshot::{Absence, Elr, Fact, Freshness, Mode, Quorum, Reassignment};
+use highwater_cluster_input::snapshot::{
+    Absence, Elr, Fact, Freshness, Mode, Quorum, Reassignment,
+};
 
 use super::nodes::Nodes;
 use crate::error::Error;

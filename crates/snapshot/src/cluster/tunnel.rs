@@ -3,7 +3,7 @@
 use std::thread;
 use std::time::Duration;
 
-use highwater_kafka_output::snapshot::{Fact, Quorum};
+use highwater_cluster_input::snapshot::{Fact, Quorum};
 use highwater_protocol::quorum::{FETCH_TIMEOUT, MAX_FETCH_WAIT};
 
 use super::nodes::Nodes;

@@ -5,7 +5,7 @@ use std::ops::RangeInclusive;
 use std::thread;
 use std::time::Duration;
 
-use highwater_kafka_output::snapshot::{Absence, FencedBroker, Mode, Quorum, QuorumMember};
+use highwater_cluster_input::snapshot::{Absence, FencedBroker, Mode, Quorum, QuorumMember};
 use highwater_protocol::version::Release;
 use kacrab_protocol::KafkaString;
 use kacrab_protocol::generated::describe_quorum_request::{PartitionData, TopicData};

@@ -2,8 +2,8 @@
 
 use std::collections::BTreeMap;
 
-use highwater_kafka_output::paste::{MAX_BROKERS, MAX_PARTITIONS};
-use highwater_kafka_output::snapshot::{Elr, Partition, Reassignment};
+use highwater_cluster_input::paste::{MAX_BROKERS, MAX_PARTITIONS};
+use highwater_cluster_input::snapshot::{Elr, Partition, Reassignment};
 use kacrab_protocol::KafkaString;
 use kacrab_protocol::generated::describe_topic_partitions_request::Cursor;
 use kacrab_protocol::generated::{ErrorCode, MetadataResponseData};

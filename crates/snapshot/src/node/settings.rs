@@ -1,8 +1,8 @@
 //! The settings of topics and brokers. Only named ones are requested, so no secret is ever received.
 
-use highwater_kafka_output::paste::throttles::{RATES, REPLICAS};
-use highwater_kafka_output::paste::{MIN_ISR, UNCLEAN};
-use highwater_kafka_output::snapshot::{Absence, Fact, Setting, Settings, Source};
+use highwater_cluster_input::paste::throttles::{RATES, REPLICAS};
+use highwater_cluster_input::paste::{MIN_ISR, UNCLEAN};
+use highwater_cluster_input::snapshot::{Absence, Fact, Setting, Settings, Source};
 use kacrab_protocol::KafkaString;
 use kacrab_protocol::generated::ErrorCode;
 use kacrab_protocol::generated::describe_configs_request::DescribeConfigsResource;

@@ -2,7 +2,7 @@
 
 use std::time::UNIX_EPOCH;
 
-use highwater_kafka_output::snapshot::{Absence, ByPartition, LogDir, Offsets};
+use highwater_cluster_input::snapshot::{Absence, ByPartition, LogDir, Offsets};
 use kacrab_protocol::generated::list_offsets_request::{ListOffsetsPartition, ListOffsetsTopic};
 use kacrab_protocol::generated::{DescribeLogDirsResponseData, ErrorCode};
 

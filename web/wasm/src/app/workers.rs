@@ -2,8 +2,9 @@
 
 use gloo::timers::callback::Timeout;
 use highwater_assessment::assessment::Assessment;
-use highwater_playground::grid::{self};
-use highwater_playground::stress::{self, Trial};
+use highwater_trials::grid;
+use highwater_trials::stress;
+use highwater_trials::stress::Trial;
 use serde::Serialize;
 use serde::de::DeserializeOwned;
 use yew::Callback;

@@ -1,11 +1,11 @@
 //! The explorer: the fewest faults that break a guarantee under the current settings.
 
-use highwater_assessment::searching::{FAULTS_MAX, SearchStage, Searching};
 use highwater_explorer::kafka::Forbidden;
 use highwater_messages::Locale;
 use highwater_messages::releases;
 use highwater_messages::{Label, schedule, searching};
 use highwater_queries::explorer::Finding;
+use highwater_queries::searching::{FAULTS_MAX, SearchStage, Searching};
 use yew::prelude::*;
 
 use super::controls::Select;

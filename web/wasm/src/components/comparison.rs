@@ -5,13 +5,13 @@ use highwater_engine::mirror::Site;
 use highwater_messages::mirror;
 use highwater_messages::playground::Text;
 use highwater_messages::{Lang, tradeoffs as words};
-use highwater_playground::caveats;
-use highwater_playground::comparison::{FailureResults, FailureScenario};
 use highwater_protocol::KafkaVersion;
 use highwater_protocol::control::UncleanElection;
 use highwater_protocol::produce::Acks;
 use highwater_scenario::Settings;
 use highwater_storyboard::label::{CellLabel, class_title};
+use highwater_trials::caveats;
+use highwater_trials::comparison::{FailureResults, FailureScenario};
 use yew::prelude::*;
 
 use super::Ui;

@@ -5,10 +5,10 @@ use highwater_messages::mirror;
 use highwater_messages::playground::{self as words, Text};
 use highwater_messages::{menus, tradeoffs};
 use highwater_playground::advice::recommend;
-use highwater_playground::{caveats, grid};
 use highwater_protocol::produce::Acks;
 use highwater_scenario::sweep::Position;
 use highwater_storyboard::label::CellLabel;
+use highwater_trials::{caveats, grid};
 use yew::prelude::*;
 
 use super::Ui;

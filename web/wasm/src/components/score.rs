@@ -6,11 +6,12 @@ use highwater_engine::Cluster;
 use highwater_engine::capacity::Amount;
 use highwater_messages::playground::Text;
 use highwater_messages::{Label, capacity, tradeoffs as words};
-use highwater_playground::{caveats, strip};
+use highwater_playground::strip;
 use highwater_protocol::produce::Acks;
 use highwater_scenario::RunOutcome;
 use highwater_scenario::outcome::ByteOutcome;
 use highwater_storyboard::label::short_duration;
+use highwater_trials::caveats;
 use yew::prelude::*;
 
 use super::Ui;

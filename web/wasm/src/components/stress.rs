@@ -5,12 +5,12 @@ use highwater_messages::capacity;
 use highwater_messages::metadata;
 use highwater_messages::playground::Text;
 use highwater_messages::{menus, tradeoffs as words};
-use highwater_playground::stress::{BROKERS, Estimate, Fault, Trial, WEIGHT_MAX, describe_timing};
-use highwater_playground::{caveats, grid};
 use highwater_protocol::sorting::SharedSort;
 use highwater_scenario::own_cluster::Load;
 use highwater_scenario::sweep::{Position, RF_MAX};
 use highwater_storyboard::label::{CellLabel, Severity, short_duration};
+use highwater_trials::stress::{BROKERS, Estimate, Fault, Trial, WEIGHT_MAX, describe_timing};
+use highwater_trials::{caveats, grid};
 use yew::prelude::*;
 
 use super::cell::{CellButton, position_name, position_table};

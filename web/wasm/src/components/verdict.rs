@@ -5,8 +5,8 @@ use highwater_engine::EventId;
 use highwater_engine::capacity::Amount;
 use highwater_messages::tell::{self, Card};
 use highwater_messages::{Label, capacity, caption};
-use highwater_playground::caveats;
 use highwater_scenario::Settings;
+use highwater_trials::caveats;
 use yew::prelude::*;
 
 use super::Ui;

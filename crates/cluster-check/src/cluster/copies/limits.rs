@@ -2,8 +2,8 @@
 
 use std::collections::BTreeMap;
 
-use highwater_kafka_output::DescribedPartition;
-use highwater_kafka_output::paste::inventory::Rate;
+use highwater_cluster_input::DescribedPartition;
+use highwater_cluster_input::paste::inventory::Rate;
 use highwater_protocol::catch_up::{Bytes, Capacity, Limit, Throttle};
 use highwater_protocol::throttle::settings::keeps_listed_replicas;
 

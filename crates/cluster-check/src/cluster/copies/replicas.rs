@@ -1,6 +1,6 @@
 //! What the replicas of one partition have to copy, and into which log directories.
 
-use highwater_kafka_output::DescribedPartition;
+use highwater_cluster_input::DescribedPartition;
 use highwater_protocol::catch_up::{Bytes, Move, NewReplica, Throttle};
 use highwater_protocol::control::clean_leader;
 

@@ -2,7 +2,7 @@
 
 use std::collections::HashSet;
 
-use highwater_kafka_output::DescribedPartition;
+use highwater_cluster_input::DescribedPartition;
 use highwater_protocol::{Generation, KafkaVersion};
 use proptest::prelude::*;
 use proptest::sample::{select, subsequence};

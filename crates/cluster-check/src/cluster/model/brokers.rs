@@ -2,8 +2,8 @@
 
 use std::rc::Rc;
 
-use highwater_kafka_output::DescribedPartition;
-use highwater_kafka_output::paste::inventory::Liveness;
+use highwater_cluster_input::DescribedPartition;
+use highwater_cluster_input::paste::inventory::Liveness;
 
 use super::Model;
 use crate::cluster::BrokerState;

@@ -2,7 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use highwater_kafka_output::DescribedPartition;
+use highwater_cluster_input::DescribedPartition;
 
 use super::facts::PartitionFacts;
 use super::{Model, Topic};

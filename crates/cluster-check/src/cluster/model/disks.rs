@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use highwater_kafka_output::paste::inventory::{Directory, Log};
+use highwater_cluster_input::paste::inventory::{Directory, Log};
 use highwater_protocol::catch_up::Bytes;
 
 use super::Model;

@@ -2,8 +2,8 @@
 //!
 //! The matches have no wildcard, so a new kind of fact does not compile until it has a use or a reason.
 
-use highwater_kafka_output::paste::Doubt;
-use highwater_kafka_output::paste::inventory::{
+use highwater_cluster_input::paste::Doubt;
+use highwater_cluster_input::paste::inventory::{
     BrokerFact, ClusterFact, Entry, Log, PartitionFact,
 };
 use highwater_protocol::KafkaVersion;

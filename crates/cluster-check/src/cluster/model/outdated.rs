@@ -2,11 +2,11 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use highwater_kafka_output::DescribedPartition;
-use highwater_kafka_output::paste::inventory::{
+use highwater_cluster_input::DescribedPartition;
+use highwater_cluster_input::paste::inventory::{
     Change, ClusterFact, Entry, PartitionFact, TopicFact, TopicRecord,
 };
-use highwater_kafka_output::paste::{Doubt, PastedTopic};
+use highwater_cluster_input::paste::{Doubt, PastedTopic};
 use highwater_protocol::sorting::InsertAll;
 
 use super::Model;

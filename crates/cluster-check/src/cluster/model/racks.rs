@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 use std::rc::Rc;
 
-use highwater_kafka_output::paste::inventory::{BrokerFact, Origin};
+use highwater_cluster_input::paste::inventory::{BrokerFact, Origin};
 use highwater_protocol::BrokerSet;
 
 use super::Model;

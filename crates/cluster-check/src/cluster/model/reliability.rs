@@ -1,6 +1,6 @@
 //! Whether the input is complete and current enough for an all-clear.
 
-use highwater_kafka_output::paste::Doubt;
+use highwater_cluster_input::paste::Doubt;
 
 use super::{Coverage, Model};
 

@@ -1,6 +1,6 @@
 //! Finds the brokers that have stopped fetching metadata. Such a broker can stay in its ISRs until the controller fences it.
 
-use highwater_kafka_output::paste::Doubt;
+use highwater_cluster_input::paste::Doubt;
 
 use super::{Model, Node};
 use crate::cluster::BrokerState;

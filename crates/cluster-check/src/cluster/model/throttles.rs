@@ -2,8 +2,8 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use highwater_kafka_output::DescribedPartition;
-use highwater_kafka_output::paste::inventory::{Rate, Throttle, ThrottledReplicas, TopicFact};
+use highwater_cluster_input::DescribedPartition;
+use highwater_cluster_input::paste::inventory::{Rate, Throttle, ThrottledReplicas, TopicFact};
 use highwater_protocol::catch_up::Bytes;
 use highwater_protocol::throttle::settings::rate_of_replica;
 

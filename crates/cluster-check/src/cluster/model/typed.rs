@@ -2,9 +2,9 @@
 
 use std::collections::BTreeSet;
 
-use highwater_kafka_output::paste::Doubt;
-use highwater_kafka_output::paste::blocks::log::utc;
-use highwater_kafka_output::paste::inventory::{BrokerFact, ClusterFact, Inventory, Origin};
+use highwater_cluster_input::paste::Doubt;
+use highwater_cluster_input::paste::blocks::log::utc;
+use highwater_cluster_input::paste::inventory::{BrokerFact, ClusterFact, Inventory, Origin};
 
 use super::Model;
 use super::contradictions::{Contradiction, Kind};

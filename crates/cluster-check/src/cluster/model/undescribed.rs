@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use highwater_kafka_output::paste::Doubt;
+use highwater_cluster_input::paste::Doubt;
 use highwater_protocol::sorting::InsertAll;
 
 use super::facts::PartitionFacts;

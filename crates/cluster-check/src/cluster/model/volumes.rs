@@ -1,6 +1,6 @@
 //! The volumes that a definition of the cluster gives each node.
 
-use highwater_kafka_output::paste::inventory::Volume;
+use highwater_cluster_input::paste::inventory::Volume;
 
 use super::Model;
 

@@ -1,8 +1,8 @@
 //! The evidence of each check, or the command that would supply it.
 
-use highwater_kafka_output::paste::Doubt;
-use highwater_kafka_output::paste::blocks::excerpt;
-use highwater_kafka_output::paste::inventory::{Origin, Rate};
+use highwater_cluster_input::paste::Doubt;
+use highwater_cluster_input::paste::blocks::excerpt;
+use highwater_cluster_input::paste::inventory::{Origin, Rate};
 use highwater_messages::{Lang, before, checks as text, copies, grouped};
 
 use super::SERVER;

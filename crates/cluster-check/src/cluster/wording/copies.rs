@@ -1,6 +1,6 @@
 //! The size and the time of a copy, and the throttles that limit it.
 
-use highwater_kafka_output::paste::inventory::Rate;
+use highwater_cluster_input::paste::inventory::Rate;
 use highwater_messages::{Lang, before, copies as text, grouped};
 use highwater_protocol::catch_up::{Bottleneck, CatchUp, Limit, Throttle};
 

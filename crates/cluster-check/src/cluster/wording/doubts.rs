@@ -1,8 +1,8 @@
 //! Why an input supports no all-clear.
 
-use highwater_kafka_output::paste::Doubt;
-use highwater_kafka_output::paste::blocks::Quote;
-use highwater_kafka_output::snapshot::Absence;
+use highwater_cluster_input::paste::Doubt;
+use highwater_cluster_input::paste::blocks::Quote;
+use highwater_cluster_input::snapshot::Absence;
 use highwater_messages::{Lang, before as text, checks, grouped, snapshot};
 
 use super::lists::{first_few, ranges};

@@ -2,9 +2,9 @@
 
 use std::collections::BTreeSet;
 
-use highwater_kafka_output::paste::blocks::log::{Ages, Zone};
-use highwater_kafka_output::paste::{Doubt, Features, SkipReason};
-use highwater_kafka_output::snapshot::ELR_FEATURE;
+use highwater_cluster_input::paste::blocks::log::{Ages, Zone};
+use highwater_cluster_input::paste::{Doubt, Features, SkipReason};
+use highwater_cluster_input::snapshot::ELR_FEATURE;
 use highwater_messages::{Lang, before as text, grouped};
 use highwater_protocol::sorting::InsertAll;
 

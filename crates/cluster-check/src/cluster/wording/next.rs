@@ -2,9 +2,9 @@
 
 use std::collections::BTreeSet;
 
+use highwater_cluster_input::paste::inventory::{Rate, Throttle};
+use highwater_cluster_input::paste::{Doubt, MIN_ISR, UNCLEAN};
 use highwater_kafka_output::commands::shell_quote;
-use highwater_kafka_output::paste::inventory::{Rate, Throttle};
-use highwater_kafka_output::paste::{Doubt, MIN_ISR, UNCLEAN};
 use highwater_messages::{Lang, before, checks as text};
 use highwater_protocol::sorting::{InsertAll, SharedSort};
 

@@ -1,7 +1,7 @@
 //! The recommended changes, with their commands and plans.
 
+use highwater_cluster_input::paste::{MIN_ISR, UNCLEAN};
 use highwater_kafka_output::commands::alter_cluster;
-use highwater_kafka_output::paste::{MIN_ISR, UNCLEAN};
 use highwater_messages::{Lang, before as text};
 
 use super::lists::first_few;

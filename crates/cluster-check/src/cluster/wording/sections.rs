@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use highwater_kafka_output::paste::Doubt;
+use highwater_cluster_input::paste::Doubt;
 use highwater_messages::{Lang, before as text, checks, copies};
 use highwater_protocol::sorting::InsertAll;
 

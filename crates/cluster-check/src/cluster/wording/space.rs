@@ -1,6 +1,6 @@
 //! Disk space and offline log directories in words.
 
-use highwater_kafka_output::paste::blocks::excerpt;
+use highwater_cluster_input::paste::blocks::excerpt;
 use highwater_messages::{Lang, copies as text};
 use highwater_protocol::sorting::SharedSort;
 

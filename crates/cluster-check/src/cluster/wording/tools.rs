@@ -1,10 +1,10 @@
 //! The commands of Kafka's tools, in the form that the cluster's release accepts.
 
+use highwater_cluster_input::paste::{Hint, MIN_ISR, UNCLEAN};
 use highwater_kafka_output::commands::{
     BOOTSTRAP_SERVER, alter_topic, configs_tool, reassign_tool, release_of, shell_quote,
     topics_tool,
 };
-use highwater_kafka_output::paste::{Hint, MIN_ISR, UNCLEAN};
 use highwater_protocol::version::Release;
 
 use super::releases::is_one_release;

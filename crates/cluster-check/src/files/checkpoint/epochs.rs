@@ -1,6 +1,6 @@
 //! Explains the `leader-epoch-checkpoint` files of one partition.
 
-use highwater_kafka_output::paste::blocks::checkpoint::{EPOCHS, File};
+use highwater_cluster_input::paste::blocks::checkpoint::{EPOCHS, File};
 use highwater_messages::{Lang, files as text};
 
 use super::divergence::{self, Divergence, Epochs};

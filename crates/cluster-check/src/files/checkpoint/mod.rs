@@ -6,7 +6,7 @@ mod offsets;
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use highwater_kafka_output::paste::blocks::checkpoint::{File, Source};
+use highwater_cluster_input::paste::blocks::checkpoint::{File, Source};
 use highwater_messages::{Lang, files as text};
 use highwater_protocol::sorting::InsertAll;
 

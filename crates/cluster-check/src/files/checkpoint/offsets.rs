@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use highwater_kafka_output::paste::blocks::checkpoint::{
+use highwater_cluster_input::paste::blocks::checkpoint::{
     CLEANER, File, HIGH_WATERMARKS, LOG_STARTS, RECOVERY_POINTS,
 };
 use highwater_messages::{Lang, files as text};

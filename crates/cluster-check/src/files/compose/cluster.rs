@@ -2,8 +2,8 @@
 
 use std::collections::BTreeSet;
 
-use highwater_kafka_output::paste::VOTERS;
-use highwater_kafka_output::paste::blocks::compose::{File, Format, RF, Service, Vendor};
+use highwater_cluster_input::paste::VOTERS;
+use highwater_cluster_input::paste::blocks::compose::{File, Format, RF, Service, Vendor};
 use highwater_messages::{Lang, files as text};
 use highwater_protocol::KafkaVersion;
 use highwater_protocol::node_ids::NodeIds;

@@ -2,11 +2,11 @@
 
 use std::collections::BTreeSet;
 
-use highwater_kafka_output::paste::blocks::compose::{File, Service};
-use highwater_kafka_output::paste::inventory::{
+use highwater_cluster_input::paste::blocks::compose::{File, Service};
+use highwater_cluster_input::paste::inventory::{
     BrokerSetting, ClusterFact, Inventory, Listing, Origin,
 };
-use highwater_kafka_output::paste::{MIN_ISR, Paste, ROLES, UNCLEAN, VOTERS};
+use highwater_cluster_input::paste::{MIN_ISR, Paste, ROLES, UNCLEAN, VOTERS};
 use highwater_messages::{Lang, files as text};
 use highwater_protocol::version::Release;
 

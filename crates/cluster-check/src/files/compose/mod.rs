@@ -7,9 +7,9 @@ mod values;
 
 use std::collections::BTreeSet;
 
-use highwater_kafka_output::paste::blocks::compose::{BaseConfig, File, Format, RF, Service};
-use highwater_kafka_output::paste::blocks::excerpt;
-use highwater_kafka_output::paste::{MIN_ISR, UNCLEAN, VOTERS};
+use highwater_cluster_input::paste::blocks::compose::{BaseConfig, File, Format, RF, Service};
+use highwater_cluster_input::paste::blocks::excerpt;
+use highwater_cluster_input::paste::{MIN_ISR, UNCLEAN, VOTERS};
 use highwater_messages::{Lang, checks, files as text};
 use highwater_protocol::control::configs::DEFAULT_MIN_ISR;
 use highwater_protocol::generation::Release;

@@ -2,9 +2,9 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use highwater_kafka_output::paste::blocks::compose::{CreatedTopic, RF, Service, Value};
-use highwater_kafka_output::paste::blocks::{excerpt, is_name};
-use highwater_kafka_output::paste::{MIN_ISR, UNCLEAN};
+use highwater_cluster_input::paste::blocks::compose::{CreatedTopic, RF, Service, Value};
+use highwater_cluster_input::paste::blocks::{excerpt, is_name};
+use highwater_cluster_input::paste::{MIN_ISR, UNCLEAN};
 use highwater_messages::{Lang, files as text};
 use highwater_protocol::control::configs::DEFAULT_MIN_ISR;
 

@@ -2,8 +2,8 @@
 
 use std::ops::RangeInclusive;
 
-use highwater_kafka_output::paste::blocks::compose::Value;
-use highwater_kafka_output::paste::blocks::quote;
+use highwater_cluster_input::paste::blocks::compose::Value;
+use highwater_cluster_input::paste::blocks::quote;
 use highwater_messages::{Lang, files as text};
 
 use crate::files::view::{Error, Parsed};

@@ -1,6 +1,6 @@
 //! What each log message means, what to check, and the scenario that plays it.
 
-use highwater_kafka_output::paste::blocks::log::{Message, StrayCause};
+use highwater_cluster_input::paste::blocks::log::{Message, StrayCause};
 use highwater_messages::{Lang, logs as text};
 
 /// The messages that share an explanation, from the mildest to the most serious. `Harm::of_message` uses the order.

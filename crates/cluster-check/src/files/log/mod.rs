@@ -5,8 +5,8 @@ mod meaning;
 use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
 
-use highwater_kafka_output::paste::blocks::Quote;
-use highwater_kafka_output::paste::blocks::log::{Entry, Log, Message, Unrecognized};
+use highwater_cluster_input::paste::blocks::Quote;
+use highwater_cluster_input::paste::blocks::log::{Entry, Log, Message, Unrecognized};
 use highwater_messages::{Lang, grouped, logs as text};
 use highwater_protocol::sorting::SharedSort;
 

@@ -2,11 +2,11 @@
 //!
 //! Requests and responses are the types of `highwater-queries`. An `Err` is thrown to `web/pages/worker/services.ts`.
 
-use highwater_assessment::session::Session;
 use highwater_explorer::session::KafkaSearch;
 use highwater_messages::pack;
 use highwater_queries::answers::Request;
 use highwater_queries::explorer::{FromExplorer, ToExplorer};
+use highwater_queries::session::Session;
 use serde_wasm_bindgen::{from_value, to_value};
 use wasm_bindgen::prelude::{JsValue, wasm_bindgen};
 

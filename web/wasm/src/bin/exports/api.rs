@@ -4,13 +4,13 @@ use std::rc::Rc;
 
 use highwater_figure::{Division, Figure, Film, Layout, Palette, STYLE};
 use highwater_messages::Lang;
-use highwater_playground::stress::{Incidents, Mix};
 use highwater_protocol::sorting::SharedSort;
 use highwater_report::{self as report, applicable_failures};
 use highwater_scenario::Settings;
 use highwater_scenario::model::Scenario;
 use highwater_scenario::settings::{READER_BROKERS_MAX, Setting};
 use highwater_scenario::{ScenarioError, Text, Timeline, encoding, failures};
+use highwater_trials::stress::{Incidents, Mix};
 use serde::{Deserialize, Serialize};
 use wasm_bindgen::prelude::{JsError, JsValue, wasm_bindgen};
 

@@ -1,6 +1,6 @@
 //! The runs that the playground's workers play for its tables.
 
-use highwater_playground::{grid, stress};
+use highwater_trials::{grid, stress};
 use serde_wasm_bindgen::{from_value, to_value};
 use wasm_bindgen::prelude::{JsValue, wasm_bindgen};
 
