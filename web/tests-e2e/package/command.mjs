@@ -1,4 +1,5 @@
 import assert from "node:assert/strict";
+import { createHash } from "node:crypto";
 import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
@@ -86,7 +87,10 @@ test("assets updates its own copy and overwrites nobody else's files", () => {
   assert.equal(read("static/index.html"), "mine");
   command("assets", "static/highwater");
   write("static/highwater/figure.js", "outdated");
-  assert.equal(command("assets", "static/highwater").status, 0);
+  assert.equal(command("assets", "static/highwater").status, 3, "the author has edited the file");
+  const checksum = createHash("sha256").update("outdated").digest("hex");
+  write("static/highwater/highwater-version.txt", `${read("static/highwater/highwater-version.txt")}${checksum}\n`);
+  assert.equal(command("assets", "static/highwater").status, 0, "an earlier version has written the file");
   assert.equal(read("static/highwater/figure.js"), read("node_modules/highwater/assets/figure.js"));
 });
 
