@@ -10,6 +10,8 @@ const JPEG = { startOfScan: 0xffda, endOfImage: [0xff, 0xd9], colorTransform: 0x
 /** The bytes up to the end of the first chunk. */
 const [PNG_HEADER, WEBP_HEADER] = [33, 30];
 const WEBP_XMP_FLAG = 4;
+/** draw.io keeps its whole source in `content`, and Inkscape records the paths of files. */
+const EDITOR_ATTRIBUTE = /\s+(?:content|(?:sodipodi|inkscape):[\w-]+)\s*=\s*(?:"[^"]*"|'[^']*')/g;
 
 function uint32(value: number, isLittleEndian = false): Uint8Array {
   const bytes = new Uint8Array(4);
@@ -58,13 +60,25 @@ function cleanWebp(image: Uint8Array): Uint8Array {
 
 /** The library's own rules for SVG also remove ids and namespaces that a drawing may need. */
 function cleanSvg(image: Uint8Array): Uint8Array {
-  return fromAscii(cleanDataUrls(toAscii(image).replace(/<!--[^]*?-->|<metadata\b[^<>]*(?<!\/)>[^]*?<\/metadata>/g, "")));
+  const text = toAscii(image).replace(/<!--[^]*?-->|<metadata\b[^<>]*(?<!\/)>[^]*?<\/metadata>/g, "");
+  return fromAscii(cleanDataUrls(text.replace(/<[\w:]+(?:\s+[\w:.-]+\s*=\s*(?:"[^"]*"|'[^']*'))+/g, (tag) => tag.replace(EDITOR_ATTRIBUTE, ""))));
+}
+
+/** The library fills the EXIF item with zeros, and libavif rejects an item without a TIFF header. */
+function cleanHeif(image: Uint8Array): Uint8Array {
+  const { data: clean } = removeMetadataSync(image, KEPT);
+  for (const { 0: header, index } of toAscii(image).matchAll(/(?:\0\0\0.Exif\0\0)?(?:MM\0\*|II\*\0)/g)) {
+    const end = index + header.length;
+    // The header leads to a directory without entries.
+    if (clean.subarray(index, end + 10).every((byte) => byte === 0)) clean.set(concat(fromAscii(header), uint32(8, header.endsWith("\0"))), index);
+  }
+  return clean;
 }
 
 /** Throws if the image is damaged. A format without metadata, such as BMP, is returned as it is. */
 export function withoutMetadata(image: Uint8Array): Uint8Array {
   const format = detectFormat(image);
-  const clean = { jpeg: cleanJpeg, png: cleanPng, webp: cleanWebp, svg: cleanSvg, unknown: () => image }[format as string];
+  const clean = { jpeg: cleanJpeg, png: cleanPng, webp: cleanWebp, svg: cleanSvg, heic: cleanHeif, avif: cleanHeif, unknown: () => image }[format as string];
   return clean ? clean(image) : removeMetadataSync(image, KEPT).data;
 }
 

@@ -39,7 +39,11 @@ function shortHtmlBlocks({ block: { ruler } }: Parser): void {
     const name = /^<\/?([\w-]+)/.exec(line)?.[1].toLowerCase();
     if (name && !ALLOWED_TAGS.has(name) && name !== "script" && name !== "style") return false;
     const isComplete = /^<\/?(br|hr|img)\b[^<>]*>\s*$|^<figure>.*<\/figure>\s*$/i.test(line) && state.sCount[start + 1] - state.blkIndent < 4;
-    return htmlBlock(state, start, isComplete ? start + 1 : end, isSilent);
+    let last = start + 1;
+    // Code can have blank lines, which only a block that begins with `<pre>` keeps.
+    while (!isSilent && last < end && !state.isEmpty(last) && !state.src.startsWith("<pre", state.bMarks[last] + state.tShift[last])) last += 1;
+    const endsAtCode = name && !["pre", "script", "style"].includes(name) && last < end && !state.isEmpty(last);
+    return htmlBlock(state, start, isComplete ? start + 1 : endsAtCode ? last : end, isSilent);
   }, { alt: ["paragraph", "reference", "blockquote"] });
 }
 

@@ -61,6 +61,14 @@ function publicText(source: string, comments: Rule[], warn: Reporter, generatedL
   return removeComments(rewrite(visible, [...comments, ...generatorRules(warn, generatedLines)]), comments);
 }
 
+/** The lines that are outside every comment, and an error for each comment whose end is not certain. */
+export function publicLines(source: string): { lines: Set<number>; errors: NoteProblem[] } {
+  const errors: NoteProblem[] = [];
+  const fail: Reporter = (line, kind, text = "") => void errors.push({ line, severity: "error", kind, text });
+  const warn = () => undefined;
+  return { lines: new Set(publicText(source, commentRules(true, { warn, fail }), warn, new Set()).lines), errors };
+}
+
 function toBlock({ content, info, map }: Token, lines: number[], sourceLines: string[]): Block {
   const [text, line] = [content.trimEnd(), lines[map?.[0] ?? 0]];
   const indents = text.split("\n").map((code, index) => (sourceLines[line + index] ?? "").trimEnd().length - code.trimEnd().length);

@@ -245,13 +245,19 @@ test("a `#` within a text or a word of a scenario is not a comment", () => {
 
 test("a photo loses its metadata, and keeps its orientation and the encoding of its colors", () => {
   const rotated = Buffer.from("4d4d002a000000080001011200030000000100060000", "hex");
-  const inSvg = Buffer.from(`<svg><!-- PRIVATE --><metadata>PRIVATE</metadata><image href="data:image/png;base64,${PHOTOS["photo.png"].toString("base64")}"/>한글</svg>`);
+  const inSvg = Buffer.from(`<svg content="&lt;mxfile>PRIVATE" sodipodi:docname='PRIVATE.svg'><!-- PRIVATE --><metadata>PRIVATE</metadata><image href="data:image/png;base64,${PHOTOS["photo.png"].toString("base64")}"/>한글</svg>`);
   const clean = (image) => Buffer.from(withoutMetadata(image));
   for (const [name, photo] of Object.entries({ ...PHOTOS, "two.jpg": Buffer.concat([PHOTOS["photo.jpg"], PHOTOS["photo.jpg"]]) })) {
     assert.deepEqual([photo.includes("PRIVATE"), clean(photo).includes("PRIVATE"), clean(photo).includes(rotated)], [true, false, /jpg|png|webp/.test(name)], name);
   }
+  assert.match(clean(PHOTOS["photo.avif"]).toString("latin1"), /(MM\0\*\0\0\0.|II\*\0.\0\0\0)\0{6}/, "libavif needs a TIFF header in the EXIF item");
   assert.ok(clean(PHOTOS["cmyk.jpg"]).includes("Adobe"));
   assert.equal(clean(inSvg).toString(), `<svg><image href="data:image/png;base64,${clean(PHOTOS["photo.png"]).toString("base64")}"/>한글</svg>`);
+});
+
+test("HTML code keeps its blank lines below another tag", () => {
+  const code = "<pre><code>a\n\nls *.log\ncd logs\n</code></pre>";
+  assert.equal(toMarkdown(`<p>Run:</p>\n${code}`), `<p>Run:</p>\n\n${code}\n`);
 });
 
 test("an archive's entries are files made on Unix, whose Korean names `unzip` keeps", () => {

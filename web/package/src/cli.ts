@@ -52,17 +52,18 @@ Options of html:
       --controls NAMES  The sliders: any of rf,min,unclean,acks
       --breaks          Keep the line breaks within a paragraph; the default in an Obsidian vault
       --no-breaks       Join the lines of a paragraph
+      --unpublished     Export a note that its front matter marks as unpublished
       --moment, --scene, --side, --settings, --before, --lang, --theme  As for render
 
 Options of markdown:
   -o, --output FOLDER   By default NOTE-with-pictures; NAME.zip packs the files
-      --narrow, --lang, --breaks, --no-breaks  As for render and html
+      --narrow, --lang, --breaks, --no-breaks, --unpublished  As for render and html
 
 Option of blog-script:
   -o, --output FOLDER   By default the current folder
 
 Option of every command that writes:
-      --force           Replace a file that would be kept, and export a note that is marked as unpublished
+      --force           Replace a file that would be kept
 
 Without --force, render and html replace only a file that -o names or that Highwater wrote,
 and markdown and blog-script replace none. No command replaces its own input.
@@ -81,13 +82,13 @@ const FIGURE_OPTIONS = {
   force: { type: "boolean" },
 } as const;
 
-const BREAK_OPTIONS = { breaks: { type: "boolean" }, "no-breaks": { type: "boolean" } } as const;
+const NOTE_OPTIONS = { breaks: { type: "boolean" }, "no-breaks": { type: "boolean" }, unpublished: { type: "boolean" } } as const;
 
 const RENDER_OPTIONS = { ...FIGURE_OPTIONS, "out-dir": { type: "string" }, animated: { type: "boolean" }, narrow: { type: "boolean" } } as const;
 
-const HTML_OPTIONS = { ...FIGURE_OPTIONS, ...BREAK_OPTIONS, controls: { type: "string" } } as const;
+const HTML_OPTIONS = { ...FIGURE_OPTIONS, ...NOTE_OPTIONS, controls: { type: "string" } } as const;
 
-const MARKDOWN_OPTIONS = { ...BREAK_OPTIONS, output: FIGURE_OPTIONS.output, lang: FIGURE_OPTIONS.lang, force: FIGURE_OPTIONS.force, narrow: { type: "boolean" } } as const;
+const MARKDOWN_OPTIONS = { ...NOTE_OPTIONS, output: FIGURE_OPTIONS.output, lang: FIGURE_OPTIONS.lang, force: FIGURE_OPTIONS.force, narrow: { type: "boolean" } } as const;
 
 /** Whether a text is a picture that Highwater wrote. A drawing program that saves one changes its first tag. */
 const isOwnPicture = (text: string) => /^<svg xmlns="[^"]+" viewBox="[^<>]* class="stage diagram"/.test(text);
@@ -112,9 +113,9 @@ function compileBlock(block: Block, file: string, options: CompileOptions): Comp
 }
 
 /** Reports every error, and returns the scenarios that have none. */
-function compileAll(names: string[], options: CompileOptions): { passed: (Source & CompiledFigure)[]; total: number } {
+async function compileAll(names: string[], options: CompileOptions, isPublished = true): Promise<{ passed: (Source & CompiledFigure)[]; total: number }> {
   if (names.length === 0) throw new Error("expected a .hw file, a Markdown file or a folder");
-  const sources = readSources(names, (error) => report(error, EXIT.badInput));
+  const sources = await readSources(names, isPublished, (error) => report(error, EXIT.badInput));
   const passed = sources.flatMap((source) => {
     const figure = compileBlock(source, source.file, options);
     return figure ? { ...source, ...figure } : [];
@@ -122,13 +123,13 @@ function compileAll(names: string[], options: CompileOptions): { passed: (Source
   return { passed, total: sources.length };
 }
 
-function check(args: string[]): void {
-  const { passed, total } = compileAll(parseArgs({ args, allowPositionals: true }).positionals, {});
+async function check(args: string[]): Promise<void> {
+  const { passed, total } = await compileAll(parseArgs({ args, allowPositionals: true }).positionals, {}, false);
   if (total > 0) console.log(`${passed.length} passed, ${total - passed.length} failed`);
   else if (!process.exitCode) console.log("no scenarios found");
 }
 
-function render(args: string[]): void {
+async function render(args: string[]): Promise<void> {
   const { positionals, values } = parseArgs({ args, allowPositionals: true, options: RENDER_OPTIONS });
   const { output, "out-dir": folder, animated, narrow, force, ...overrides } = values;
   if (output && folder) throw new Error("--output and --out-dir exclude each other");
@@ -136,7 +137,7 @@ function render(args: string[]): void {
   if (animated && overrides.moment) throw new Error("--moment and --animated exclude each other");
   if (output && !/\.svg$/i.test(output)) throw new Error(`${output}: expected a .svg file; the native \`highwater svg\` also writes PNG and GIF`);
 
-  const { passed } = compileAll(positionals, { overrides, animated, narrow });
+  const { passed } = await compileAll(positionals, { overrides, animated, narrow });
   if (process.exitCode) return;
   if (passed.length === 0) throw new Error(`no scenarios found in ${positionals.join(", ")}`);
   if (folder) {
@@ -156,7 +157,7 @@ function checkOutputsDiffer(sources: Source[]): void {
   for (const { output, file } of sources) {
     // File systems may ignore case.
     const other = files.get(output.toLowerCase());
-    if (other) throw new Error(`${other} and ${file} would both be written to ${output}`);
+    if (other) throw new Error(`${other} and ${file} would both be written to ${output}; name their common folder instead, or render them into separate folders`);
     files.set(output.toLowerCase(), file);
   }
 }
@@ -171,21 +172,21 @@ async function pageOfNote(file: string, overrides: Attributes, choices: NoteChoi
   return process.exitCode ? undefined : notePage(note, lang, figures);
 }
 
-function pageOfScenario(name: string, overrides: Attributes): string | undefined {
-  const { passed } = compileAll([name], { overrides });
+async function pageOfScenario(name: string, overrides: Attributes): Promise<string | undefined> {
+  const { passed } = await compileAll([name], { overrides });
   return process.exitCode ? undefined : scenarioPage(passed[0], passed[0].attributes);
 }
 
 async function html(args: string[]): Promise<void> {
-  const { positionals, values: { output, breaks, "no-breaks": joinsLines, force, ...overrides } } = parseArgs({ args, allowPositionals: true, options: HTML_OPTIONS });
+  const { positionals, values: { output, breaks, "no-breaks": joinsLines, unpublished, force, ...overrides } } = parseArgs({ args, allowPositionals: true, options: HTML_OPTIONS });
   const [name] = positionals;
   if (positionals.length !== 1 || statSync(name, { throwIfNoEntry: false })?.isDirectory()) {
     throw new Error("expected one Markdown file, .hw file or library scenario");
   }
   const path = output ?? `${name.slice(0, name.length - extname(name).length)}.html`;
   if (!/\.html?$/i.test(path)) throw new Error(`${path}: expected a .html file`);
-  const choices = { breaks: chosenBreaks(breaks, joinsLines), force };
-  const page = isMarkdown(name) && existsSync(name) ? await pageOfNote(name, overrides, choices) : pageOfScenario(name, overrides);
+  const choices = { breaks: chosenBreaks(breaks, joinsLines), unpublished };
+  const page = isMarkdown(name) && existsSync(name) ? await pageOfNote(name, overrides, choices) : await pageOfScenario(name, overrides);
   if (page) save(new Map([[path, page]]), force ?? (output !== undefined || isOwnPage));
 }
 
@@ -216,8 +217,8 @@ function assets(args: string[]): void {
 async function main([command, ...args]: string[]): Promise<void> {
   if (command === "help" || [command, ...args].some((word) => word === "--help" || word === "-h")) console.log(USAGE);
   else if (command === "--version" || command === "-V") console.log(`highwater ${PACKAGE_VERSION}`);
-  else if (command === "check") check(args);
-  else if (command === "render") render(args);
+  else if (command === "check") await check(args);
+  else if (command === "render") await render(args);
   else if (command === "html") await html(args);
   else if (command === "markdown") await markdown(args);
   else if (command === "blog-script") blogScript(args);

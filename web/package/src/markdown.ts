@@ -16,14 +16,15 @@ interface Options extends NoteChoices {
   output?: string;
   lang?: string;
   narrow?: boolean;
+  force?: boolean;
 }
 
 /** `compile` reports the problems of a block, and returns its figure if it has no errors. */
-export async function writeMarkdown(file: string, { output, lang, narrow = false, breaks, force = false }: Options, compile: (block: Block, lang: string) => CompiledFigure | undefined): Promise<void> {
+export async function writeMarkdown(file: string, { output, lang, narrow = false, breaks, unpublished, force = false }: Options, compile: (block: Block, lang: string) => CompiledFigure | undefined): Promise<void> {
   const name = basename(file, extname(file));
   const place = output ?? `${file.slice(0, -extname(file).length)}-with-pictures`;
   const exported = new NoteWithPictures(name, Player, await createPainter(narrow));
-  const note = readNote(file, { breaks, force }, (path, content) => exported.addImage(path, content));
+  const note = readNote(file, { breaks, unpublished }, (path, content) => exported.addImage(path, content));
   if (!note) return;
   const language = lang ?? (note.lang.startsWith("ko") ? "ko" : "en");
   const figures = note.blocks.flatMap((block) => compile(block, language) ?? []);

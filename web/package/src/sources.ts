@@ -16,11 +16,15 @@ export interface Source extends Block {
   output: string;
 }
 
-function fromFile(file: string, name: string): Source[] {
+async function fromFile(file: string, name: string, isPublished: boolean): Promise<Source[]> {
   const text = readText(file);
   const stem = name.slice(0, name.length - extname(name).length);
   if (!isMarkdown(file)) return [{ text, meta: "", line: 0, file, output: `${stem}.svg` }];
-  return findBlocks(restoreBlocks(text, true), file).map((block, index) => ({ ...block, file, output: `${stem}-${index + 1}.svg` }));
+  const source = restoreBlocks(text, true);
+  const blocks = findBlocks(source, file);
+  if (blocks.length === 0) return [];
+  const { publicBlocks } = await import("./note.ts");
+  return publicBlocks(blocks, source, file, isPublished).map((block, index) => ({ ...block, file, output: `${stem}-${index + 1}.svg` }));
 }
 
 function fromLibrary(name: string): Source[] {
@@ -31,19 +35,23 @@ function fromLibrary(name: string): Source[] {
 }
 
 /** Reports each unreadable file to `onError`, and continues with the others. */
-export function readSources(names: string[], onError: (error: unknown) => void): Source[] {
-  const attempt = (read: () => Source[]) => {
+export async function readSources(names: string[], isPublished: boolean, onError: (error: unknown) => void): Promise<Source[]> {
+  const sources: Source[] = [];
+  const attempt = async (read: () => Promise<Source[]>) => {
     try {
-      return read();
+      for (const source of await read()) sources.push(source);
     } catch (error) {
       onError(error);
-      return [];
     }
   };
-  return names.flatMap((name) => attempt(() => {
-    const entry = statSync(name, { throwIfNoEntry: false });
-    if (!entry) return fromLibrary(name);
-    if (!entry.isDirectory()) return fromFile(name, basename(name));
-    return filesIn(name).flatMap((file) => attempt(() => fromFile(file, relative(name, file))));
-  }));
+  for (const name of names) {
+    await attempt(async () => {
+      const entry = statSync(name, { throwIfNoEntry: false });
+      if (!entry) return fromLibrary(name);
+      if (!entry.isDirectory()) return fromFile(name, basename(name), isPublished);
+      for (const file of filesIn(name)) await attempt(() => fromFile(file, relative(name, file), isPublished));
+      return [];
+    });
+  }
+  return sources;
 }

@@ -22,8 +22,9 @@ test("a name that the user did not give replaces only a file that Highwater wrot
     [["html", "own/index.md"], "own/index.html"],
     [["render", "own/index.md", "--out-dir", "own"], "own/index-2.svg"],
     [["assets", "own/assets"], "own/assets/index.html"],
+    [["assets", "own/assets"], "own/assets/site.css"],
   ]) {
-    const mine = output.endsWith(".svg") ? '<svg xmlns="http://www.w3.org/2000/svg"/>' : "<!doctype html><title>My page on Highwater</title>";
+    const mine = { svg: '<svg xmlns="http://www.w3.org/2000/svg"/>', css: "p { color: red }", html: "<!doctype html><title>My page on Highwater</title>" }[output.split(".")[1]];
     write(output, mine);
     const { status, stdout, stderr } = command(...args);
     assert.deepEqual([status, stdout, read(output)], [3, "", mine]);
@@ -71,16 +72,35 @@ test("a write that fails keeps the earlier file, and leaves nothing behind", () 
   }
 });
 
-test("an unclear comment stops both exports, and a draft needs --force", () => {
+test("an unclear comment stops both exports, and a draft needs --unpublished", () => {
   write("stop/unclear.md", "# Note\n\nIt took an hour. <!-- PRIVATE");
   write("stop/draft.md", "---\ndraft: true\n---\nText.");
   for (const format of ["html", "markdown"]) {
-    const [unclear, draft] = [command(format, "stop/unclear.md", "--force"), command(format, "stop/draft.md")];
+    const [unclear, draft] = [command(format, "stop/unclear.md", "--force"), command(format, "stop/draft.md", "--force")];
     assert.deepEqual([unclear.status, draft.status, readdirSync(path("stop")).sort()], [2, 2, ["draft.md", "unclear.md"]]);
     assert.match(unclear.stderr, /^stop\/unclear.md:3: `<!--` is never closed/);
-    assert.match(draft.stderr, /draft.md:2: .*\n.*--force/);
+    assert.match(draft.stderr, /draft.md:2: .*\n.*--unpublished/);
   }
-  for (const format of ["html", "markdown"]) assert.equal(command(format, "stop/draft.md", "--force").status, 0);
+  for (const format of ["html", "markdown"]) assert.equal(command(format, "stop/draft.md", "--unpublished").status, 0);
+});
+
+test("a block within a comment is neither drawn nor checked", () => {
+  write("hidden/note.md", `%%\n${fence("nonsense")}\n%%\n\n${fence(GOOD)}\n\n{% comment %}\n${fence(GOOD)}\n{% endcomment %}`);
+  assert.equal(command("check", "hidden/note.md").stdout, "1 passed, 0 failed\n");
+  assert.equal(command("render", "hidden/note.md", "--out-dir", "hidden/out").status, 0);
+  write("hidden/unclear.md", `%%\n\n${fence(GOOD)}`);
+  const { status, stderr } = command("render", "hidden/unclear.md", "--out-dir", "hidden/out");
+  assert.deepEqual([status, stderr.startsWith("hidden/unclear.md:1: "), readdirSync(path("hidden/out"))], [2, true, ["note-1.svg"]], stderr);
+  assert.equal(command("check", "hidden/unclear.md").stdout, "1 passed, 0 failed\n");
+});
+
+test("an unpacked embed archive is updated, unless it has a page of the user's", () => {
+  command("assets", "unpacked");
+  write("unpacked/highwater-version.txt", "0.1.0\n");
+  assert.equal(command("assets", "unpacked").status, 0);
+  write("unpacked/highwater-version.txt", "0.1.0\n");
+  write("unpacked/index.html", "<h1>My blog</h1>");
+  assert.deepEqual([command("assets", "unpacked").status, read("unpacked/index.html")], [3, "<h1>My blog</h1>"]);
 });
 
 test("the comments of a scenario are in no output", async () => {
