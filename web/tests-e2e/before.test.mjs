@@ -46,7 +46,7 @@ test("a paste becomes a picture, and a finding opens in the playground with the 
   assert.equal((await broker.boundingBox()).y, y);
 
   await unfold(page);
-  const finding = page.locator("[data-question=Restart] li").first();
+  const finding = page.locator("[data-question=Restart] li", { hasText: "stops writes" }).first();
   await finding.getByText("Affected partitions").click();
   assert.equal(await finding.locator("pre").textContent(), "invoices: 0–9\n");
   const [playground] = await Promise.all([page.context().waitForEvent("page"), finding.getByRole("link").click()]);
@@ -81,9 +81,10 @@ test("a rack can be shut down, and no command is offered for a simulated state",
 test("a recommended plan can be downloaded and checked, and faults can be excluded", async (t) => {
   const page = await before(t);
   await page.locator("#example").click();
+  await headline(page, /^A disk loss/);
   await page.getByText("Defaults, controllers, time and faults").click();
   for (const kind of ["process crash", "power loss", "disk loss"]) await page.getByRole("checkbox", { name: kind }).uncheck();
-  await headline(page, /^Restarting broker/);
+  await headline(page, /^A power loss in rack/);
   await unfold(page);
   await page.getByText("Commands", { exact: true }).click();
   const [download] = await Promise.all([page.waitForEvent("download"), page.getByText("Download plan-1.json").click()]);
@@ -201,7 +202,7 @@ test("a large paste shows its progress, can be cancelled, and draws 100 brokers"
   await Promise.all([new Promise((closed) => page.workers()[0].on("close", closed)), press(page, "Cancel")]);
   await status(page, "cancelled");
   await press(page, "Check");
-  await page.getByText("partitions 5,000, brokers 100").waitFor();
+  await page.getByTestId("read").getByText("partitions 5,000, brokers 100").waitFor();
   assert.deepEqual([await page.locator(".broker").count(), await marked(page, "down")], [100, [1002]]);
   await unfold(page);
   await page.locator("[data-question=Restart]").getByText(/Show \d+ more/).click();

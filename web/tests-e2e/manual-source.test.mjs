@@ -33,6 +33,9 @@ after(() => rmSync(folder, { recursive: true }));
 mkdirSync(join(folder, "bin"));
 symlinkSync(NATIVE, join(folder, "bin/highwater"));
 
+/** A stored snapshot, as if it had been taken some seconds ago. */
+const taken = (seconds, name) => JSON.stringify({ ...JSON.parse(read(`crates/before/tests/${name}`)), takenAt: new Date(Date.now() - 1000 * seconds).toISOString().replace(/\.\d+/, "") });
+
 /** The user's files that the examples name. */
 const FILES = {
   "topics.txt": read("crates/before/tests/cases/bom.txt"),
@@ -41,9 +44,9 @@ const FILES = {
   "compose.yaml": read("crates/before/src/files/examples/compose.yaml"),
   "kafka-1/leader-epoch-checkpoint": "0\n2\n0 0\n1 120\n",
   "kafka-2/leader-epoch-checkpoint": "0\n3\n0 0\n1 120\n2 185\n",
-  "cluster.json": read("crates/before/tests/cases/snapshot-v1.json"),
-  "earlier.json": read("crates/before/tests/under-load/earlier.json"),
-  "later.json": read("crates/before/tests/under-load/later.json"),
+  "cluster.json": taken(0, "under-load/later.json"),
+  "earlier.json": taken(21, "under-load/earlier.json"),
+  "later.json": taken(0, "under-load/later.json"),
   "move.json": '{"version":1,"partitions":[{"topic":"orders","partition":0,"replicas":[2,3,4]}]}',
   "server.log": read("crates/before/src/files/examples/log.txt"),
   "mine.hw": read("web/hosts/post.hw"),

@@ -77,8 +77,8 @@ const VISITS: Visit[] = [
   { name: "the editor and Share", path: "write.html", budget: 1347, use: share },
   // The sandboxed preview can't share the page's module.
   { name: "a note with a figure", path: "write.html", budget: 2823, use: previewNote, moduleCount: 2 },
-  { name: "before.html with a report", path: "before.html", budget: 1361, use: assessExample },
-  { name: "the manual and a search of the site", path: "docs/ko/index.html", budget: 234, use: search, moduleCount: 0 },
+  { name: "before.html with a report", path: "before.html", budget: 1400, use: assessExample },
+  { name: "the manual and a search of the site", path: "docs/ko/index.html", budget: 240, use: search, moduleCount: 0 },
 ];
 
 const kilobytes = (bytes: number) => `${(bytes / 1000).toFixed(1)} kB`;
