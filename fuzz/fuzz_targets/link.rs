@@ -1,4 +1,4 @@
-//! Any bytes as the settings and the deeds of a link.
+//! Any bytes as the settings and the actions of a link.
 
 #![no_main]
 

@@ -49,7 +49,7 @@ pub fn side_by_side(moment: Moment<'_>, settings: &[Settings], kept: &mut Column
 
 /// The gain and the cost of each further column against the first. They cover whole runs, so they stand only at the end.
 fn comparisons(moment: Moment<'_>, columns: &[Column<'_>], names: &[String]) -> Vec<Block> {
-    let (lang, actions) = (moment.lang, moment.timeline.deeds().len());
+    let (lang, actions) = (moment.lang, moment.timeline.user_actions().len());
     let compared = |(column, name): (&Column<'_>, &String)| {
         let result = if columns[0].done(actions) == column.done(actions) {
             Comparison::of_runs(columns[0].timeline()?, column.timeline()?).sentences(lang)

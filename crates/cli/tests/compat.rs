@@ -7,7 +7,6 @@ use std::process::Command;
 use std::rc::Rc;
 
 use expect_test::expect_file;
-use highwater_scenario::branches::Deed;
 use highwater_scenario::link::{Link, compression};
 use highwater_scenario::model::Scenario;
 use highwater_scenario::{Held, ScriptEnd, Settings, Timeline, failures, library};
@@ -24,12 +23,12 @@ fn play(text: &str, settings: &str) -> Option<Timeline> {
 }
 
 /// The link after it has been opened, and its run.
-fn open(address: &str) -> Option<(Link, Timeline)> {
+fn open(address: &str) -> Option<(Link, Timeline, usize)> {
     let mut link = Link::read(address);
     let text = link.text.as_deref().map(str::to_owned).or_else(|| built_in(&link.slug));
     let text = text.as_deref().unwrap_or(library::FREE_PLAY);
-    let run = link.play(Rc::new(Scenario::parse(text).ok()?)).ok()?;
-    Some((link, run))
+    let (run, at) = link.play(Rc::new(Scenario::parse(text).ok()?)).ok()?;
+    Some((link, run, at))
 }
 
 fn folder(release: &str) -> PathBuf {
@@ -104,11 +103,8 @@ fn changed_links(release: &str) -> String {
     let mut changed = String::new();
     for row in rows(release, "links.txt") {
         let (address, expected) = row.split_once(' ').expect(&row);
-        let (link, run) = open(address).expect(address);
-        let (wanted, unread) = run.model().parse_deeds(&link.deeds);
-        let actions = |deeds: &[Deed]| deeds.iter().map(|it| it.act.clone()).collect::<Vec<_>>();
-        assert_eq!((actions(run.deeds()), unread), (actions(&wanted), ""), "{address}");
-        let moment = run.state_at(link.at).events_digest();
+        let (link, run, at) = open(address).expect(address);
+        let moment = run.state_at(at).events_digest();
         let mut found = format!("{:016x} {moment:016x}", run.fingerprint());
         if let Some(settings) = link.before {
             let scenario = match &link.before_cluster {
@@ -135,7 +131,7 @@ fn stored_links_keep_every_statement_of_both_clusters() {
         let address = row.split(' ').next().expect(&row);
         let mut link = Link::read(address);
         let text = link.text.clone().expect(address);
-        let run = link.play(Rc::new(Scenario::parse(&text).expect(address))).expect(address);
+        let (run, _) = link.play(Rc::new(Scenario::parse(&text).expect(address))).expect(address);
         // The page writes a user's waits in milliseconds.
         assert_eq!(run.model().to_string(), text.replace("000ms\n", "s\n"), "{address}");
         let stored = address.split('&').find_map(|part| part.strip_prefix("before-cluster="));

@@ -149,12 +149,12 @@ fn play(text: &str, settings: &str) -> Timeline {
 
 fn answers(text: &str, run: &Timeline, questions: impl Iterator<Item = String>) -> String {
     let (mut session, fingerprint) = (Session::new(), run.fingerprint());
-    let deeds = &run.model().format_deeds(run.deeds());
+    let actions = &run.model().format_user_actions(run.user_actions());
     session
         .respond(&Request::Run {
             lang: Lang::En,
             settings: String::new(),
-            actions: deeds.to_owned(),
+            actions: actions.to_owned(),
             fingerprint,
             scenario: text.to_owned(),
         })
@@ -189,12 +189,12 @@ fn the_worker_answers_about_a_shared_run_with_the_configured_ids() {
             let mut run = play(&text, "");
             let broker = run.model().brokers()[0];
             run.act(run.len(), highwater_engine::Command::Stop(broker, Stop::Crash)).unwrap();
-            let deeds = run.model().format_deeds(run.deeds());
+            let actions = run.model().format_user_actions(run.user_actions());
             let answer = answers(&text, &run, [fill(question, ids)].into_iter());
             // The pictures of a comparison have coordinates.
             let lines = answer.lines().filter_map(|line| Some(line.split_once('>')?.1));
             lines
-                .chain([&*deeds, &history::write(&text, &run).unwrap()])
+                .chain([&*actions, &history::write(&text, &run).unwrap()])
                 .collect::<Vec<_>>()
                 .join("\n")
         });

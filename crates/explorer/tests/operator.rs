@@ -1,4 +1,4 @@
-//! What an operator does to a partition: the hazards that were seen on clusters of Kafka 4.4 are found, by the deeds
+//! What an operator does to a partition: the hazards that were seen on clusters of Kafka 4.4 are found, by the operations
 //! that they take, and every schedule happens in the engine as well.
 //!
 //! All of them come from members of the ELR that are replicas no longer, or from an ELR that is gone.
@@ -11,7 +11,7 @@ use highwater_protocol::{BrokerId, Generation};
 
 use crate::support;
 
-/// Faults and deeds of a schedule with the fewest, and its steps as words; `None` if there is none within the bounds.
+/// Faults and operations of a schedule with the fewest, and its steps as words; `None` if there is none within the bounds.
 type Least = Option<(u32, u32, Vec<String>)>;
 
 /// Searches, and plays what was found in the engine.
@@ -19,10 +19,10 @@ fn least(
     generation: Generation,
     question: Forbidden,
     faults: FaultLimits,
-    deeds: FaultLimits,
+    operations: FaultLimits,
 ) -> Least {
     let settings = Settings { records: 1, ..Settings::usual(generation) };
-    let budget = Budget { faults, deeds, ..Budget::unlimited() };
+    let budget = Budget { faults, operations, ..Budget::unlimited() };
     let kafka = Kafka::within(settings, question, &budget).expect("three replicas");
     let mut search = Walk::new(kafka.clone(), budget);
     match search.run_to_answer() {
@@ -30,7 +30,7 @@ fn least(
             let trace = search.violation(property).expect("it was reported");
             check(&kafka, &trace.actions());
             let words = trace.actions().iter().map(Step::to_string).collect();
-            Some((trace.faults, trace.deeds, words))
+            Some((trace.faults, trace.operations, words))
         }
         Status::Exhausted => None,
         other => panic!("{other:?}"),
@@ -43,7 +43,7 @@ fn check(kafka: &Kafka, steps: &[Step]) {
     assert_eq!(said, Ok(true), "{steps:?}");
 }
 
-fn deeds(total: u8) -> FaultLimits {
+fn operations(total: u8) -> FaultLimits {
     FaultLimits::of_any_kind(total).with(Disturbance::RECONFIGURATION, 0)
 }
 
@@ -58,14 +58,14 @@ fn words(steps: &[&str]) -> Vec<String> {
 /// The second partition of a topic: the first one has enough replicas for both.
 #[test]
 fn with_elr_two_moves_and_a_stop_in_order_lose_an_acknowledged_record() {
-    let found = least(Generation::Elr, Forbidden::AckedRecordLost, FaultLimits::NONE, deeds(3));
+    let found = least(Generation::Elr, Forbidden::AckedRecordLost, FaultLimits::NONE, operations(3));
     let steps = words(&["write", "reassign 0", "reassign 1", "clean-stop 0"]);
     assert_eq!(found, Some((0, 3, steps)));
 }
 
 #[test]
 fn with_elr_a_partition_of_one_replica_stays_without_a_leader_after_a_crash() {
-    let found = least(Generation::Elr, Forbidden::Unrecoverable, one_crash(), deeds(1));
+    let found = least(Generation::Elr, Forbidden::Unrecoverable, one_crash(), operations(1));
     assert_eq!(found, Some((1, 1, words(&["reassign 0", "crash 0"]))));
 }
 
@@ -79,19 +79,19 @@ fn with_elr_a_lowered_minimum_in_an_outage_leaves_nobody_to_lead() {
         FaultLimits::NONE,
         outage.with(Disturbance::RECONFIGURATION, 1),
     );
-    let (faults, deeds, steps) = found.expect("it happens");
-    assert_eq!((faults, deeds), (0, 4));
+    let (faults, operations, steps) = found.expect("it happens");
+    assert_eq!((faults, operations), (0, 4));
     assert_eq!(steps.last().map(String::as_str), Some("set-min-insync-replicas 1"));
 }
 
 /// Without ELR the same clusters are not harmed.
 #[test]
 fn without_elr_none_of_it_happens() {
-    let never = |question, faults, deeds| {
-        assert_eq!(least(Generation::Strict, question, faults, deeds), None, "{question:?}");
+    let never = |question, faults, operations| {
+        assert_eq!(least(Generation::Strict, question, faults, operations), None, "{question:?}");
     };
-    never(Forbidden::AckedRecordLost, FaultLimits::NONE, deeds(3).with(Disturbance::CLEAN_STOP, 1));
-    never(Forbidden::Unrecoverable, one_crash(), deeds(1));
+    never(Forbidden::AckedRecordLost, FaultLimits::NONE, operations(3).with(Disturbance::CLEAN_STOP, 1));
+    never(Forbidden::Unrecoverable, one_crash(), operations(1));
     let outage = FaultLimits::of_any_kind(4).with(Disturbance::REASSIGNMENT, 0);
     never(
         Forbidden::Unrecoverable,
@@ -143,7 +143,7 @@ fn counterexamples_with_an_operator_happen_in_the_engine() {
         for question in Forbidden::ALL {
             let usual = Settings::usual(generation);
             let settings = Settings { replication_factor: 2, min_insync_replicas: 1, ..usual };
-            let budget = Budget { deeds: deeds(2), ..usual_budget(1) };
+            let budget = Budget { operations: operations(2), ..usual_budget(1) };
             let kafka = Kafka::within(settings, question, &budget).expect("two replicas");
             let mut search = Walk::new(kafka.clone(), budget);
             if search.run_to_answer() == Status::Violated(0) {

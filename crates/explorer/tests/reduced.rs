@@ -84,7 +84,7 @@ fn the_reduced_search_has_the_answer_of_the_unreduced_search() {
         match (&answer, &expected) {
             // Symmetry reduction can find another counterexample of the same size.
             (SearchAnswer::Violated(a), SearchAnswer::Violated(b)) if 4 <= rf => {
-                let [a, b] = [a, b].map(|found| (found.faults, found.deeds, found.steps.len()));
+                let [a, b] = [a, b].map(|found| (found.faults, found.operations, found.steps.len()));
                 assert_eq!(a, b, "{request:?}");
             }
             _ => assert_eq!(answer, expected, "{request:?}"),
@@ -103,17 +103,17 @@ fn encoded(kafka: &Kafka, world: &World) -> Vec<u8> {
 
 /// The normal steps of a state, and its faults and admin operations of the kinds that the budget allows.
 fn actions(kafka: &Kafka, budget: &Budget, world: &World) -> [Vec<Step>; 2] {
-    let [mut steps, mut faults, mut deeds] = [const { Vec::new() }; 3];
+    let [mut steps, mut faults, mut operations] = [const { Vec::new() }; 3];
     kafka.steps(world, &mut steps);
     kafka.faults(world, &mut faults);
-    kafka.deeds(world, &mut deeds);
-    for (list, limits) in [(&mut faults, budget.faults), (&mut deeds, budget.deeds)] {
+    kafka.operations(world, &mut operations);
+    for (list, limits) in [(&mut faults, budget.faults), (&mut operations, budget.operations)] {
         list.retain(|step| {
             let kind = kafka.fault_kind(*step);
             0 < limits.of(kind) || limits.is_free(kind)
         });
     }
-    [steps, [faults, deeds].concat()]
+    [steps, [faults, operations].concat()]
 }
 
 /// Random walks reach states with five replicas and many faults, where no unreduced search finishes.

@@ -31,8 +31,8 @@ impl Model for Unreduced {
         self.kafka.faults(world, out);
     }
 
-    fn deeds(&self, world: &World, out: &mut Vec<Step>) {
-        self.kafka.deeds(world, out);
+    fn operations(&self, world: &World, out: &mut Vec<Step>) {
+        self.kafka.operations(world, out);
     }
 
     fn fault_kind(&self, step: Step) -> FaultKind {
@@ -135,8 +135,8 @@ fn three_replicas_agree() {
 
 #[test]
 fn an_operator_changes_nothing_about_it() {
-    let deeds = FaultLimits::of_any_kind(2).with(Disturbance::RECONFIGURATION, 1);
-    let alone = Budget { deeds, ..Budget::unlimited() };
+    let operations = FaultLimits::of_any_kind(2).with(Disturbance::RECONFIGURATION, 1);
+    let alone = Budget { operations, ..Budget::unlimited() };
     let one_crash = FaultLimits { total: 1, ..FaultLimits::NONE.with(Disturbance::CRASH, 1) };
     let mixed = Budget { faults: one_crash, ..alone };
     for generation in Generation::ALL {

@@ -162,7 +162,7 @@ fn fits_into_time(world: &World, step: Step, long: &mut u32) -> bool {
     fits && *long <= 1
 }
 
-/// Random steps, one in four of them a fault or a deed.
+/// Random steps, one in four of them a fault or an operation.
 fn walk(kafka: &Kafka, dice: &mut Dice) -> Vec<Step> {
     let mut worlds = Vec::new();
     kafka.initial(&mut worlds);
@@ -173,7 +173,7 @@ fn walk(kafka: &Kafka, dice: &mut Dice) -> Vec<Step> {
         if dice.below(4) == 0 {
             kafka.faults(&world, &mut candidates);
             if kafka.has_operator() {
-                kafka.deeds(&world, &mut candidates);
+                kafka.operations(&world, &mut candidates);
             }
         } else {
             kafka.steps(&world, &mut candidates);

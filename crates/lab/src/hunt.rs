@@ -39,7 +39,7 @@ pub(crate) struct Find {
 /// Every request, the mildest accidents first.
 pub(crate) fn requests() -> impl Iterator<Item = KafkaRequest> {
     let generations = [Generation::Elr, Generation::Strict];
-    // Faults and deeds.
+    // Faults and operations.
     let bounds = [(0, 2), (0, 3), (1, 1), (2, 0), (1, 2), (2, 1)];
     let settings = [(3, 2), (2, 1), (2, 2), (3, 1)];
     let questions = [Forbidden::AckedRecordLost, Forbidden::Unrecoverable];
@@ -56,7 +56,7 @@ fn request(
     generation: Generation,
     (replicas, min_isr): (u8, u8),
     question: Forbidden,
-    (faults, deeds): (u8, u8),
+    (faults, operations): (u8, u8),
 ) -> KafkaRequest {
     let usual = KafkaRequest::default();
     let settings = Settings {
@@ -66,7 +66,7 @@ fn request(
     };
     let mut budget: Budget = usual.budget;
     budget.faults.total = faults;
-    budget.deeds = FaultLimits::of_any_kind(deeds);
+    budget.operations = FaultLimits::of_any_kind(operations);
     // A disk that forgets loses what one copy held: no find. And a follower that is behind takes half a minute to show.
     budget.faults = budget.faults.with(Disturbance::POWER_CUT, 0).with(Disturbance::LAG, 0);
     KafkaRequest { settings, question, budget }

@@ -12,8 +12,8 @@ pub fn ended(lang: Lang, at: &str) -> String {
 
 /// So many of the things that a reader did could be done in this run, too.
 #[must_use]
-pub fn deeds(lang: Lang, done: u32, all: u32) -> String {
-    text!(lang, CompareDeeds { done, all })
+pub fn actions(lang: Lang, done: u32, all: u32) -> String {
+    text!(lang, CompareActions { done, all })
 }
 
 /// A run that there can't be.

@@ -242,7 +242,7 @@ impl Store {
             run: 0,
             menu: None,
             operated: PartitionId(0),
-            opened: None,
+            opened: opened.partitions,
             has_opened_replicas: false,
             least_heights: [0; 2],
             shape_drag: None,
@@ -356,6 +356,10 @@ impl Store {
             before_cluster: self.drawn_before().and_then(|before| before.cluster),
             shown: self.choices.site,
             step: self.shown_step().map(Step::number),
+            partition: self.opened.map(|opened| match opened {
+                Partitions::All => opening::ALL_PARTITIONS.into(),
+                Partitions::One(id) => self.runs.now.last().config().partition_name(id).into(),
+            }),
             ..Link::to(slug, &self.runs.now, self.position)
         }
     }

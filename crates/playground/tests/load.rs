@@ -248,7 +248,7 @@ fn a_link_keeps_the_comparison_although_one_run_waits_for_the_other() {
         for intent in [set(setting), crash(1)] {
             store.apply(intent);
             store.apply(Intent::ToResult);
-            has_waited |= !store.link().deeds.is_empty();
+            has_waited |= !store.link().actions.is_empty();
             let shown = |store: &Store| (pictures(store), result(store), store.link());
             assert_eq!(pictures(&store).len(), 2);
             assert_eq!(shown(&open(&store.link().write(), [])), shown(&store), "{setting}");
@@ -275,7 +275,7 @@ fn a_lost_disk_without_a_replica_is_no_gain() {
                 stop 2 crash\nreplace-disk 2\nwait 30s\nstart 2\nwait 15s\n";
     let link = Link { slug: OWN_TEXT.to_owned(), text: Some(text.into()), ..Link::default() };
     let store = open(&link.write(), [set("rf=2")]);
-    assert_eq!(store.timeline().deeds().len(), 1, "the run waits for the other one's rebuild");
+    assert_eq!(store.timeline().user_actions().len(), 1, "the run waits for the other one's rebuild");
     assert!(
         store.runs().change().unwrap().comparison.not_comparable.is_some(),
         "{}",
@@ -289,6 +289,6 @@ fn unlimited_retention_does_not_interrupt_the_skips_of_a_rebuild() {
     store.apply(Intent::Failure("disk-dies"));
     let text = store.text().replace(" retention.ms=-1", "");
     assert_ne!(text, store.text());
-    let link = Link { text: Some(text.into()), at: 0, ..store.link() };
+    let link = Link { text: Some(text.into()), at: None, ..store.link() };
     assert_eq!(store.timeline().len(), open(&link.write(), []).timeline().len());
 }

@@ -29,7 +29,7 @@ fn play(text: &str, settings: &str) -> Timeline {
 
 fn open(link: &str) -> Timeline {
     let mut link = Link::read(link);
-    let run = link.play(Rc::new(Scenario::parse(file(&link.slug)).unwrap())).unwrap();
+    let (run, _) = link.play(Rc::new(Scenario::parse(file(&link.slug)).unwrap())).unwrap();
     assert_eq!(link.notes, []);
     run
 }

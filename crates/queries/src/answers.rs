@@ -1,6 +1,6 @@
 //! Between the page and the program that answers: a run, and questions about it.
 //!
-//! The page makes a run known once and then asks about it. A scenario, settings, deeds and questions are
+//! The page makes a run known once and then asks about it. A scenario, settings, actions and questions are
 //! carried as the texts that they are in links and on a command line.
 
 use std::rc::Rc;

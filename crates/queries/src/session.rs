@@ -112,16 +112,16 @@ fn overrides(settings: &str) -> Result<Settings, String> {
 }
 
 /// The run that these texts make, if all of them can be done as they stand.
-fn play(text: &str, settings: &str, deeds: &str) -> Result<Timeline, String> {
+fn play(text: &str, settings: &str, actions: &str) -> Result<Timeline, String> {
     let scenario = Scenario::parse(text).map_err(|errors| {
         let line = errors.first().map_or(0, |error| error.line);
         format!("the scenario has a mistake in line {line}")
     })?;
     let mut timeline = Timeline::run(Rc::new(scenario), overrides(settings)?)
         .map_err(|_| "the settings do not fit the scenario".to_owned())?;
-    match link::repeat(&mut timeline, deeds) {
+    match link::repeat(&mut timeline, actions) {
         None => Ok(timeline),
-        Some(_) => Err("a deed was refused".to_owned()),
+        Some(_) => Err("an action was refused".to_owned()),
     }
 }
 
@@ -181,13 +181,13 @@ produce m1
 until acked m1
 ";
 
-    fn run(deeds: &str, scenario: &str) -> Request {
+    fn run(actions: &str, scenario: &str) -> Request {
         let settings = "gen=elr";
-        let fingerprint = play(scenario, settings, deeds).map_or(0, |run| run.fingerprint());
+        let fingerprint = play(scenario, settings, actions).map_or(0, |run| run.fingerprint());
         Request::Run {
             lang: Lang::En,
             settings: settings.to_owned(),
-            actions: deeds.to_owned(),
+            actions: actions.to_owned(),
             fingerprint,
             scenario: scenario.to_owned(),
         }
@@ -245,7 +245,7 @@ until acked m1
         said(ask("record nobody"), "`record nobody` is not here");
         let wrong = format!("{SCENARIO}nonsense\n");
         said(run("", &wrong), "the scenario has a mistake in line 6");
-        said(run("0:start 1", SCENARIO), "a deed was refused");
+        said(run("0:start 1", SCENARIO), "an action was refused");
         assert_eq!(Session::new().respond(&ask("danger")), Err(NO_RUN.to_owned()));
     }
 
@@ -253,16 +253,16 @@ until acked m1
     fn about_a_run_that_comes_out_as_another_one_nothing_is_answered() {
         let settings = "gen=elr";
         let Request::Run { fingerprint, .. } = run("", SCENARIO) else { panic!("a run") };
-        let message = |settings: &str, deeds: &str, fingerprint| Request::Run {
+        let message = |settings: &str, actions: &str, fingerprint| Request::Run {
             lang: Lang::En,
             settings: settings.to_owned(),
-            actions: deeds.to_owned(),
+            actions: actions.to_owned(),
             fingerprint,
             scenario: SCENARIO.to_owned(),
         };
         for (message, reason) in [
             (message(settings, "", fingerprint + 1), "the run came out as another one"),
-            (message(settings, "0:zz", fingerprint), "a deed was refused"),
+            (message(settings, "0:zz", fingerprint), "an action was refused"),
             (message("gen=elr&x=1", "", fingerprint), "`gen=elr&x=1` are no settings"),
         ] {
             // There was a run before, which is not the one that is shown now.

@@ -1,6 +1,6 @@
 //! What became of a run where a reader took over: branches, and what was done to make each.
 //!
-//! A branch is kept as its deeds, which are few, and not as its states.
+//! A branch is kept as its actions, which are few, and not as its states.
 
 use std::rc::Rc;
 
@@ -8,6 +8,7 @@ use highwater_engine::command::Command;
 use highwater_protocol::lag::Millis;
 
 use crate::recording::Recording;
+use crate::timeline::Place;
 
 /// The number of a branch; 0 is the scenario as it was played.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
@@ -35,18 +36,28 @@ pub struct Origin {
     pub command: Rc<Command>,
 }
 
-/// Something a reader did to a run, with the position at which it was done.
+/// What a user did to a run, and when.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub struct Deed {
-    /// The position.
+pub struct UserAction {
+    /// The position at which it was done.
     pub position: usize,
+    /// That position in simulated time.
+    pub at: Place,
     /// What was done there.
-    pub act: DeedAct,
+    pub kind: UserActionKind,
+}
+
+impl UserAction {
+    /// The action as [`crate::Timeline::repeat`] takes it.
+    #[must_use]
+    pub fn to_repeat(&self) -> (Place, UserActionKind) {
+        (self.at, self.kind.clone())
+    }
 }
 
 /// What a reader can do to a run.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub enum DeedAct {
+pub enum UserActionKind {
     /// A command, which makes a branch.
     Command(Rc<Command>),
     /// The end was put off by so many ms.
@@ -59,7 +70,7 @@ struct Branch {
     origin: Option<Origin>,
     /// Its last position; none where it was left before it came to rest.
     end: Option<usize>,
-    /// Which of all deeds was the last in it; see [`Branches::deeds`].
+    /// Which of all actions was the last in it; see [`Branches::actions`].
     last: usize,
 }
 
@@ -67,16 +78,16 @@ struct Branch {
 #[derive(Clone)]
 pub(crate) struct Branches {
     all: Vec<Branch>,
-    /// Each deed with the one before it, as branches share their past. They are counted from 1, and 0 is
+    /// Each action with the one before it, as branches share their past. They are counted from 1, and 0 is
     /// none.
-    deeds: Vec<(Deed, usize)>,
+    actions: Vec<(UserAction, usize)>,
 }
 
 impl Branches {
     /// The scenario itself, which ends at this position.
     pub(crate) fn new(end: usize) -> Branches {
         let all = vec![Branch { origin: None, end: Some(end), last: 0 }];
-        Branches { all, deeds: Vec::new() }
+        Branches { all, actions: Vec::new() }
     }
 
     /// Whether there is a branch of this number.
@@ -90,36 +101,35 @@ impl Branches {
     }
 
     /// Adds a branch that a command begins, and returns its number.
-    pub(crate) fn begin(&mut self, origin: Origin, end: Option<usize>) -> BranchId {
-        let (position, act) = (origin.position, DeedAct::Command(Rc::clone(&origin.command)));
+    pub(crate) fn begin(&mut self, origin: Origin, action: UserAction, end: Option<usize>) -> BranchId {
         // What the parent went through only later is not part of this branch.
         let mut before = self.all[origin.parent.0].last;
-        while 0 < before && position <= self.deeds[before - 1].0.position {
-            before = self.deeds[before - 1].1;
+        while 0 < before && origin.position <= self.actions[before - 1].0.position {
+            before = self.actions[before - 1].1;
         }
-        self.deeds.push((Deed { position, act }, before));
-        self.all.push(Branch { origin: Some(origin), end, last: self.deeds.len() });
+        self.actions.push((action, before));
+        self.all.push(Branch { origin: Some(origin), end, last: self.actions.len() });
         BranchId(self.all.len() - 1)
     }
 
     /// Notes that a branch was made longer, and where it ends now.
-    pub(crate) fn extend(&mut self, id: BranchId, deed: Deed, end: usize) {
+    pub(crate) fn extend(&mut self, id: BranchId, action: UserAction, end: usize) {
         let branch = &mut self.all[id.0];
-        self.deeds.push((deed, branch.last));
-        (branch.end, branch.last) = (Some(end), self.deeds.len());
+        self.actions.push((action, branch.last));
+        (branch.end, branch.last) = (Some(end), self.actions.len());
     }
 
     /// What was done since the scenario itself to make a branch, in order.
-    pub(crate) fn deeds(&self, id: BranchId) -> Vec<Deed> {
-        let mut deeds = Vec::new();
+    pub(crate) fn actions(&self, id: BranchId) -> Vec<UserAction> {
+        let mut actions = Vec::new();
         let mut last = self.all[id.0].last;
         while 0 < last {
-            let (deed, before) = &self.deeds[last - 1];
-            deeds.push(deed.clone());
+            let (action, before) = &self.actions[last - 1];
+            actions.push(action.clone());
             last = *before;
         }
-        deeds.reverse();
-        deeds
+        actions.reverse();
+        actions
     }
 
     /// The scenario, the selected branch, and each that was not simply continued at its end.
@@ -135,38 +145,38 @@ impl Branches {
     }
 }
 
-/// Which of some deeds was the first that made a branch.
-pub(crate) fn first_command(deeds: &[Deed]) -> Option<usize> {
-    deeds.iter().position(|deed| matches!(deed.act, DeedAct::Command(_)))
+/// Which of some actions was the first that made a branch.
+pub(crate) fn first_command(actions: &[UserAction]) -> Option<usize> {
+    actions.iter().position(|action| matches!(action.kind, UserActionKind::Command(_)))
 }
 
-/// The recording of a branch that these deeds make; none for the scenario itself.
-pub(crate) fn made_again(original: &Recording, deeds: &[Deed]) -> Option<Recording> {
+/// The recording of a branch that these actions make; none for the scenario itself.
+pub(crate) fn made_again(original: &Recording, actions: &[UserAction]) -> Option<Recording> {
     // Up to the first command everything is in the scenario's own recording.
-    let deeds = &deeds[first_command(deeds)?..];
-    let mut recording = original.fork(deeds[0].position);
-    for (index, deed) in deeds.iter().enumerate() {
-        recording.extend_to(deed.position);
-        if deed.position < recording.len() {
-            recording = recording.fork(deed.position);
+    let actions = &actions[first_command(actions)?..];
+    let mut recording = original.fork(original.position_of(actions[0].at));
+    for (index, action) in actions.iter().enumerate() {
+        recording.extend_to(action.at);
+        let position = recording.position_of(action.at);
+        if position < recording.len() {
+            recording = recording.fork(position);
         }
-        match &deed.act {
-            DeedAct::Advance(ms) => recording.go_on(*ms),
-            DeedAct::Command(command) => {
+        match &action.kind {
+            UserActionKind::Advance(ms) => recording.go_on(*ms),
+            UserActionKind::Command(command) => {
+                recording.wait_for(action.at);
                 // It was accepted in this very state.
                 let _ = recording.command(Command::clone(command));
-                recording.settle(wanted_until(deeds, index));
+                recording.settle(actions.get(index + 1).and_then(|it| it.kind.interrupts(it.at)));
             }
         }
     }
     Some(recording)
 }
 
-/// Up to which position a run is wanted after one of some deeds: the next one may have been done before
-/// all was quiet again.
-pub(crate) fn wanted_until(deeds: &[Deed], index: usize) -> usize {
-    match deeds.get(index + 1) {
-        Some(Deed { position, act: DeedAct::Command(_) }) => *position,
-        _ => usize::MAX,
+impl UserActionKind {
+    /// Where this action ends the wait for a quiet cluster after the action before it.
+    pub(crate) fn interrupts(&self, at: Place) -> Option<Place> {
+        matches!(self, UserActionKind::Command(_)).then_some(at)
     }
 }

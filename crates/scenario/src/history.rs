@@ -13,7 +13,7 @@ use highwater_engine::{Cluster, Command};
 use highwater_protocol::BrokerId;
 use highwater_protocol::lag::Millis;
 
-use crate::branches::{DeedAct, first_command};
+use crate::branches::{UserActionKind, first_command};
 use crate::format::{duration, template_source};
 use crate::model::{Scenario, Statement};
 use crate::outcome::user_partitions;
@@ -34,12 +34,12 @@ const AFTERMATH_MS: Millis = 60_000;
 #[doc(hidden)]
 pub fn write(source: &str, timeline: &Timeline) -> Option<String> {
     let timeline = &*timeline.showing(Site::Source);
-    let deeds = timeline.deeds();
-    let Some(first) = first_command(deeds) else { return Some(source.to_owned()) };
-    let (mut writer, from) = Writer::up_to(source, timeline, deeds[first].position, usize::MAX);
+    let actions = timeline.user_actions();
+    let Some(first) = first_command(actions) else { return Some(source.to_owned()) };
+    let (mut writer, from) = Writer::up_to(source, timeline, actions[first].position, usize::MAX);
     if timeline.is_live() {
         writer.lines.push(format!("wait {}", duration(AFTERMATH_MS)));
-    } else if deeds.last().is_some_and(|deed| matches!(deed.act, DeedAct::Advance(_))) {
+    } else if actions.last().is_some_and(|action| matches!(action.kind, UserActionKind::Advance(_))) {
         writer.wait(from, timeline.len());
     }
     writer.finish()
@@ -55,8 +55,8 @@ pub fn with_actions(
     mut actions: Vec<Action>,
 ) -> Option<Scenario> {
     let (site, timeline) = (timeline.shown(), &*timeline.showing(Site::Source));
-    let deeds = timeline.deeds();
-    let first = first_command(deeds).map_or(position, |first| deeds[first].position.min(position));
+    let done = timeline.user_actions();
+    let first = first_command(done).map_or(position, |first| done[first].position.min(position));
     let (mut writer, from) = Writer::up_to(source, timeline, first, position);
     writer.wait(from, position);
     let mut scenario = Scenario::parse(&writer.finish()?).ok()?;
@@ -106,8 +106,8 @@ impl Timeline {
                 .iter()
                 .any(|it| it.line == line && !it.is_user_action && is_step(&it.action))
         };
-        let deeds = self.deeds();
-        first_command(deeds).is_none_or(|first| position <= deeds[first].position)
+        let actions = self.user_actions();
+        first_command(actions).is_none_or(|first| position <= actions[first].position)
             && self.executed().iter().any(|done| done.position > position && is_command(done.line))
     }
 
@@ -116,9 +116,9 @@ impl Timeline {
         &self,
         is_meant: impl Fn(&Statement) -> bool,
     ) -> impl Iterator<Item = u32> {
-        let deeds = self.deeds();
-        let cut = first_command(deeds)
-            .map_or(u32::MAX, |first| first_unfinished_line(self, deeds[first].position));
+        let actions = self.user_actions();
+        let cut = first_command(actions)
+            .map_or(u32::MAX, |first| first_unfinished_line(self, actions[first].position));
         let commands = self.model().script.iter().filter(|it| it.action.command().is_some());
         commands
             .filter(move |it| is_meant(it) && it.line < cut)

@@ -54,7 +54,7 @@ pub mod sweep;
 pub mod timeline;
 mod timings;
 
-pub use branches::{BranchId, BranchInfo, Deed, DeedAct, Origin};
+pub use branches::{BranchId, BranchInfo, UserAction, UserActionKind, Origin};
 pub use deviation::{Deviation, DeviationKind};
 pub use differences::{Difference, differences};
 pub use error::{Alternative, Kind, Mistake, Problem, ScenarioError};
@@ -66,4 +66,6 @@ pub use recording::{Frame, FrameCause};
 pub use run::{Expectation, Held, ScriptEnd};
 pub use script::{Action, Text, TopicSetup};
 pub use settings::Settings;
+#[doc(hidden)]
+pub use timeline::Place;
 pub use timeline::{Direction, Timeline};

@@ -1,7 +1,7 @@
 //! Links: which scenario, under which settings, what was done to it, and the position.
 //!
 //! `two-crashes?gen=kip101&rf=3` is a link as people write it, `own-text?text=…` one with a whole scenario. One that
-//! [`Link::write`] made has a seal in front, `h4x9/two-crashes?gen=hw&do=4:k1&at=12`: four characters that stand for all
+//! [`Link::write`] made has a seal in front, `h4x9/two-crashes?gen=hw&do=4ms.1:k1&at=12s.2`: four characters that stand for all
 //! that follows. Whatever cuts such a link off or changes it changes what the seal would be, and as it stands in
 //! front, it is never what was cut off. Without a seal nothing is checked.
 //!
@@ -11,34 +11,34 @@
 //! ```
 //! # use std::rc::Rc;
 //! # use highwater_scenario::{library, link::Link};
-//! let mut link = Link::read("two-crashes?gen=kip101&rf=none&at=5");
+//! let mut link = Link::read("two-crashes?gen=kip101&rf=none&at=5ms");
 //! assert_eq!(link.notes.len(), 1, "`rf=none` is left out");
 //! let scenario = library::scenario(&link.slug).expect("it is in the library");
-//! let timeline = link.play(Rc::new(scenario)).expect("it fits together");
-//! assert!(link.at <= timeline.len());
+//! let (timeline, position) = link.play(Rc::new(scenario)).expect("it fits together");
+//! assert!(timeline.time_at(position) <= 5);
 //! ```
 
 #[doc(hidden)]
 pub mod compression;
-mod deeds;
+mod actions;
 mod percent;
 mod settings;
+mod steps;
 
 use std::hash::Hasher;
 use std::rc::Rc;
 
-use highwater_engine::capacity::FastForward;
 use highwater_engine::digest::StableHasher;
 use highwater_engine::mirror::Site;
 use highwater_engine::start::ConfigError;
 use percent::{decoded, encoded};
 
-pub use deeds::{DEEDS_MAX, repeat};
+pub use actions::{USER_ACTIONS_MAX, repeat};
 
 use crate::model::Scenario;
 use crate::settings::Setting;
 use crate::settings::Settings;
-use crate::timeline::Timeline;
+use crate::timeline::{Place, Timeline};
 
 /// The name of the run without a script.
 pub const FREE_PLAY: &str = "free-play";
@@ -66,10 +66,12 @@ pub struct Link {
     pub step: Option<usize>,
     /// The text of a scenario that the link brings along.
     pub text: Option<Rc<str>>,
-    /// What was done to the run, as `Scenario::format_deeds` writes it.
-    pub deeds: Rc<str>,
-    /// The position.
-    pub at: usize,
+    /// What was done to the run, as `Scenario::format_user_actions` writes it.
+    pub actions: Rc<str>,
+    /// Where the run opens, paused.
+    pub at: Option<Place>,
+    /// The name of the partition that is open, or `all`.
+    pub partition: Option<Rc<str>>,
     /// What was not taken as it stands; nothing in a link that is to be written.
     pub notes: Vec<Note>,
 }
@@ -120,19 +122,19 @@ impl Link {
     #[must_use]
     pub fn to(slug: &str, timeline: &Timeline, at: usize) -> Link {
         let scenario = timeline.model();
-        let mut settings = timeline.settings().in_force(scenario);
-        // Positions count steps, so they depend on which time is skipped.
-        if timeline.depends_on_skipping() && (at > 0 || !timeline.deeds().is_empty()) {
-            settings = settings
-                .with_fast_forward(Some(timeline.last().deployment().capacity.0.fast_forward));
-        }
         Link {
             slug: slug.to_owned(),
-            settings,
-            deeds: scenario.format_deeds(timeline.deeds()).into(),
-            at,
+            settings: timeline.settings().in_force(scenario),
+            actions: scenario.format_user_actions(timeline.user_actions()).into(),
+            at: (at > 0).then(|| timeline.place_of(at)),
             ..Link::default()
         }
+    }
+
+    /// Whether two links differ only in the place and the partition that they show.
+    #[must_use]
+    pub fn has_run_of(&self, other: &Link) -> bool {
+        Link { at: other.at, partition: other.partition.clone(), ..self.clone() } == *other
     }
 
     /// Reads a link's part behind `#`.
@@ -167,7 +169,7 @@ impl Link {
                 Err(note) if self.notes.contains(&note) => {}
                 Err(note) => self.notes.push(note),
             },
-            "do" if self.deeds.is_empty() => self.deeds = value.into(),
+            "do" if self.actions.is_empty() => self.actions = value.into(),
             "before" if self.before.is_none() => match Settings::read(&value.replace(',', "&")) {
                 Ok(before) => self.before = Some(before),
                 Err(_) => return false,
@@ -185,10 +187,11 @@ impl Link {
                 self.step = value.parse().ok();
                 return self.step.is_some();
             }
-            "at" if self.at == 0 => match value.parse() {
-                Ok(at) => self.at = at,
-                Err(_) => return false,
-            },
+            "at" if self.at.is_none() => {
+                self.at = Place::parse(value).filter(|at| *at != Place::Position(0));
+                return Place::parse(value).is_some();
+            }
+            "partition" if self.partition.is_none() => self.partition = Some(value.into()),
             _ => return self.settings.take(key, value),
         }
         true
@@ -216,12 +219,11 @@ impl Link {
         pairs.extend(self.shown.map(|it| ("show", it.name().to_owned())));
         pairs.extend(self.step.map(|number| ("step", number.to_string())));
         pairs.extend(text.map(text_pair));
-        if !self.deeds.is_empty() {
-            pairs.push(("do", encoded(&self.deeds)));
+        if !self.actions.is_empty() {
+            pairs.push(("do", encoded(&self.actions)));
         }
-        if 0 < self.at {
-            pairs.push(("at", self.at.to_string()));
-        }
+        pairs.extend(self.partition.as_deref().map(|name| ("partition", encoded(name))));
+        pairs.extend(self.at.map(|at| ("at", at.to_string())));
         if pairs.is_empty() {
             return self.slug.clone();
         }
@@ -229,12 +231,12 @@ impl Link {
         [&*seal_of(&link).unwrap_or_default(), "/", &link].concat()
     }
 
-    /// Plays a scenario under the link's settings and does to it what was done. What does not hold or could not be done as
-    /// it stands is added to the notes, and becomes what does: a position behind the end becomes the end.
+    /// Plays a scenario with the link's settings and actions, and returns the run and the position at which it opens.
+    /// What can't be applied is added to the notes.
     ///
     /// # Errors
     /// Those of [`Timeline::play`].
-    pub fn play(&mut self, scenario: Rc<Scenario>) -> Result<Timeline, ConfigError> {
+    pub fn play(&mut self, scenario: Rc<Scenario>) -> Result<(Timeline, usize), ConfigError> {
         for setting in [Setting::Metadata, Setting::Elr, Setting::Finalized] {
             if let Some(value) = self.settings.get(setting)
                 && self
@@ -254,7 +256,10 @@ impl Link {
                 self.notes.push(Note::of_value(key, wanted, &held));
             }
         }
-        let (timeline, note) = self.replay_as_written(scenario)?;
+        self.convert_steps(&scenario)?;
+        let mut timeline = Timeline::run(scenario, self.settings)?;
+        let note = repeat(&mut timeline, &self.actions);
+        let position = self.at.map_or(0, |at| timeline.reach(at));
         self.settings = self.settings.over(timeline.settings());
         let is_comparable = |cluster: &Scenario| {
             self.before.is_some()
@@ -275,35 +280,12 @@ impl Link {
             self.notes.push(Note::left_out(&format!("before={}", before.write())));
         }
         self.notes.extend(note);
-        let end = timeline.len();
-        if end < self.at {
-            self.notes.push(Note::of_value("at", &self.at.to_string(), &end.to_string()));
-            self.at = end;
+        // A place that Highwater wrote is not reported, because a corrected run may end a little sooner.
+        let end = Place::Time(timeline.last().now());
+        if let Some(at @ Place::Time(_)) = self.at.filter(|at| end.time() < at.time() && !timeline.is_live()) {
+            self.notes.push(Note::of_value("at", &at.to_string(), &end.to_string()));
         }
-        Ok(timeline)
-    }
-
-    /// A link with positions and without `fast.forward` was written when only [`FastForward::Basic`] existed.
-    fn replay_as_written(
-        &self,
-        scenario: Rc<Scenario>,
-    ) -> Result<(Timeline, Option<Note>), ConfigError> {
-        let replay = |fast_forward| {
-            let mut timeline =
-                Timeline::run(Rc::clone(&scenario), self.settings.with_fast_forward(fast_forward))?;
-            let note = repeat(&mut timeline, &self.deeds);
-            timeline.extend_to(self.at);
-            Ok((timeline, note))
-        };
-        let given = self.settings.fast_forward();
-        let current =
-            replay(given.filter(|given| *given != scenario.deployment().capacity.0.fast_forward))?;
-        let has_positions = self.at > 0 || !self.deeds.is_empty();
-        if given.is_some() || !has_positions || !current.0.depends_on_skipping() {
-            return Ok(current);
-        }
-        let released = replay(Some(FastForward::Basic))?;
-        Ok(if released.0.fingerprint() == current.0.fingerprint() { current } else { released })
+        Ok((timeline, position))
     }
 }
 
@@ -366,7 +348,7 @@ mod tests {
         let link = Link::read("two-crashes?gen=kip101&at=5");
         let overrides = Settings::of_generation(Generation::Kip101);
         let slug = "two-crashes".to_owned();
-        assert_eq!(link, Link { slug, settings: overrides, at: 5, ..Link::default() });
+        assert_eq!(link, Link { slug, settings: overrides, at: Some(Place::Position(5)), ..Link::default() });
         let wrong = ["gen=zz", "rf=12", "at=-1", "unclean", "x=1", "text=%E0%A4%A", "=", "at=99x"];
         let link = Link::read(&format!("two-crashes?{}&&at=0", wrong.join("&")));
         assert_eq!(link.notes, wrong.map(Note::left_out));
@@ -379,8 +361,9 @@ mod tests {
         let link = Link {
             slug: "own-text".to_owned(),
             text: Some(text.into()),
-            deeds: "4:k1;9:p메시지".into(),
-            at: 12,
+            actions: "4:k1;9:p메시지".into(),
+            at: Some(Place::StepAt(12_000, 2)),
+            partition: Some("orders-1".into()),
             ..Link::default()
         };
         let written = link.write();

@@ -9,11 +9,14 @@ mod faults;
 mod live;
 mod mixed;
 mod pair;
+mod place;
 mod play;
 mod unclean;
 
 #[doc(hidden)]
 pub use faults::Faults;
+#[doc(hidden)]
+pub use place::Place;
 
 use highwater_engine::mirror::Site;
 use std::rc::Rc;
@@ -23,7 +26,7 @@ use highwater_engine::{Cluster, Event, EventId, Fact, Refusal, Weight};
 use highwater_protocol::lag::Millis;
 
 use crate::branches::{self, Branches};
-pub use crate::branches::{BranchId, BranchInfo, Deed, DeedAct, Origin};
+pub use crate::branches::{BranchId, BranchInfo, UserAction, UserActionKind, Origin};
 use crate::captions::Caption;
 use crate::deviation::Deviation;
 use crate::fit::Fit;
@@ -58,7 +61,7 @@ pub struct Timeline {
     branches: Branches,
     selected: BranchId,
     /// What was done since the scenario itself to make the selected branch, in order.
-    deeds: Vec<Deed>,
+    actions: Vec<UserAction>,
     /// Branches that were undone, the latest last.
     undone: Vec<BranchId>,
     /// See [`Timeline::show`].
@@ -195,7 +198,7 @@ impl Timeline {
     /// Up to which position the selected branch is the scenario as it was played.
     #[must_use]
     fn told_until(&self) -> usize {
-        branches::first_command(&self.deeds).map_or(usize::MAX, |first| self.deeds[first].position)
+        branches::first_command(&self.actions).map_or(usize::MAX, |first| self.actions[first].position)
     }
 
     /// The texts of the script that hold on the selected branch, each with the position it is shown from.
@@ -262,26 +265,23 @@ impl Timeline {
     /// The cluster's [`Refusal`], or [`Refusal::Full`] where the run has cost all that it may; then
     /// there is no new branch.
     pub fn act(&mut self, position: usize, command: Command) -> Result<usize, Refusal> {
-        self.act_until(position, command, usize::MAX)
+        self.act_until(Place::Position(position), command, None)
     }
 
-    /// The same, if what comes after a later position is not wanted.
-    fn act_until(
-        &mut self,
-        position: usize,
-        command: Command,
-        until: usize,
-    ) -> Result<usize, Refusal> {
-        self.extend_to(position);
-        let position = position.min(self.len());
-        let mut recording = self.recording().fork(position);
-        let at = recording.head().now();
+    /// Acts at a place. The run is not recorded beyond `next`, where another action follows.
+    fn act_until(&mut self, place: Place, command: Command, next: Option<Place>) -> Result<usize, Refusal> {
+        let fork = self.reach(place);
+        let mut recording = self.recording().fork(fork);
+        recording.wait_for(place);
+        let (position, at) = (recording.len(), recording.head().now());
         recording.command(command.clone())?;
-        let rests = recording.settle(until);
         let command = Rc::new(command);
-        let origin = Origin { parent: self.selected, position, at, command };
-        self.selected = self.branches.begin(origin, rests.then_some(recording.len()));
-        self.deeds = self.branches.deeds(self.selected);
+        let kind = UserActionKind::Command(Rc::clone(&command));
+        let action = UserAction { position, at: recording.place_of(position), kind };
+        let end = recording.settle(next).then_some(recording.len());
+        let origin = Origin { parent: self.selected, position: fork, at, command };
+        self.selected = self.branches.begin(origin, action, end);
+        self.actions = self.branches.actions(self.selected);
         self.other = Some(recording);
         self.undone.clear();
         Ok(position + 1)
@@ -304,17 +304,18 @@ impl Timeline {
         if recording.is_full() {
             return Err(Refusal::Full);
         }
-        let deed = Deed { position: recording.len(), act: DeedAct::Advance(ms) };
+        let position = recording.len();
+        let action = UserAction { position, at: recording.place_of(position), kind: UserActionKind::Advance(ms) };
         recording.go_on(ms);
-        self.branches.extend(self.selected, deed, recording.len());
-        self.deeds = self.branches.deeds(self.selected);
+        self.branches.extend(self.selected, action, recording.len());
+        self.actions = self.branches.actions(self.selected);
         Ok(self.len())
     }
 
     /// What was done to the scenario to make the selected branch, in order.
     #[must_use]
-    pub fn deeds(&self) -> &[Deed] {
-        &self.deeds
+    pub fn user_actions(&self) -> &[UserAction] {
+        &self.actions
     }
 
     /// A number that stands for the selected branch: all that happened in it, and in how many frames. Where it is the
@@ -324,31 +325,37 @@ impl Timeline {
         self.last_clusters().events_digest().wrapping_add(self.len() as u64)
     }
 
-    /// Does again what was done to another run of the same scenario. What is refused ends it, and so
-    /// does what was done before the deed that it follows; the number of deeds that were done is
-    /// returned.
-    pub fn repeat(&mut self, deeds: &[Deed]) -> usize {
-        for (done, deed) in deeds.iter().enumerate() {
-            let result = match &deed.act {
-                DeedAct::Advance(ms) => {
-                    // Released links, which have no sizes, wait from the end of what is recorded.
-                    if self.source().has_sizes() {
-                        self.extend_to(deed.position);
-                    }
-                    self.advance(*ms)
+    /// Repeats what was done to another run of the same scenario, and returns the number of actions that were done.
+    /// It stops at an action that is refused or is earlier than the one before it.
+    #[doc(hidden)]
+    pub fn repeat(&mut self, actions: &[(Place, UserActionKind)]) -> usize {
+        for (done, (place, kind)) in actions.iter().enumerate() {
+            let next = actions.get(done + 1);
+            let result = match kind {
+                UserActionKind::Advance(ms) => self.repeat_wait(*place, *ms),
+                UserActionKind::Command(command) => {
+                    let next = next.and_then(|(place, kind)| kind.interrupts(*place));
+                    self.act_until(*place, Command::clone(command), next)
                 }
-                DeedAct::Command(command) => self.act_until(
-                    deed.position,
-                    Command::clone(command),
-                    branches::wanted_until(deeds, done),
-                ),
             };
-            let goes_back = deeds.get(done + 1).is_some_and(|next| next.position < deed.position);
-            if result.is_err() || goes_back {
+            if result.is_err() || next.is_some_and(|(next, _)| next.undoes(*place)) {
                 return done + usize::from(result.is_ok());
             }
         }
-        deeds.len()
+        actions.len()
+    }
+
+    /// Waits until `ms` after a place, or after the end of the run if the place has no time.
+    fn repeat_wait(&mut self, place: Place, ms: Millis) -> Result<usize, Refusal> {
+        // Links that count steps have recorded no more of a run without sizes than their actions needed.
+        if place.time().is_some() || self.source().has_sizes() {
+            self.reach(place);
+        }
+        let now = self.recording().head().now();
+        match place.time().unwrap_or(now).saturating_add(ms).checked_sub(now) {
+            Some(rest) => self.advance(rest),
+            None => Ok(self.len()),
+        }
     }
 
     /// The branches that are worth a choice: the scenario, the selected one, and each that was not
@@ -361,8 +368,8 @@ impl Timeline {
     /// Makes a branch the selected one.
     fn take(&mut self, id: BranchId) {
         self.selected = id;
-        self.deeds = self.branches.deeds(id);
-        self.other = branches::made_again(&self.original, &self.deeds);
+        self.actions = self.branches.actions(id);
+        self.other = branches::made_again(&self.original, &self.actions);
     }
 
     /// The selected branch.

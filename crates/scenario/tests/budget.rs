@@ -11,7 +11,7 @@ use highwater_protocol::BrokerId;
 use highwater_scenario::Settings;
 use highwater_scenario::budget::WORK_MAX;
 use highwater_scenario::model::Scenario;
-use highwater_scenario::{BranchId, Deed, DeedAct, Held, ScriptEnd, Timeline, library};
+use highwater_scenario::{BranchId, Place, UserAction, UserActionKind, Held, ScriptEnd, Timeline, library};
 use proptest::prelude::*;
 
 /// A cluster as large as may be, for an hour.
@@ -44,7 +44,7 @@ fn a_short_text_that_asks_for_much_ends_by_its_work_with_everything_so_far() {
     assert_eq!(timeline.act(end, produce("late")), Err(Refusal::Full));
     assert_eq!(timeline.advance(1_000), Err(Refusal::Full));
     assert_eq!((timeline.len(), timeline.last().digest()), (end, digest), "nothing was lost");
-    assert!(timeline.deeds().is_empty());
+    assert!(timeline.user_actions().is_empty());
     assert_eq!(timeline.act(100, produce("early")), Ok(101), "there is room before");
     timeline.select(BranchId(0));
     assert_eq!((timeline.len(), timeline.last().digest()), (end, digest));
@@ -126,9 +126,9 @@ fn a_log_that_is_looked_at_again_and_again_counts() {
 }
 
 /// Everything that can be seen of the selected branch.
-fn seen(timeline: &Timeline) -> (Vec<Event>, Vec<Deed>, Vec<u64>) {
+fn seen(timeline: &Timeline) -> (Vec<Event>, Vec<UserAction>, Vec<u64>) {
     let states = (0..=timeline.len()).map(|position| timeline.state_at(position).digest());
-    (timeline.events().cloned().collect(), timeline.deeds().to_vec(), states.collect())
+    (timeline.events().cloned().collect(), timeline.user_actions().to_vec(), states.collect())
 }
 
 #[test]
@@ -139,7 +139,7 @@ fn quick_clicks_are_done_again_from_their_link() {
         position = timeline.act(position, produce(&format!("m{click}"))).expect("there is room");
     }
     let mut again = play(library::FREE_PLAY);
-    assert_eq!(again.repeat(timeline.deeds()), 60);
+    assert_eq!(again.repeat(&timeline.user_actions().iter().map(UserAction::to_repeat).collect::<Vec<_>>()), 60);
     assert_eq!(seen(&again), seen(&timeline));
     assert_eq!(again.branches(), timeline.branches());
     assert_eq!((again.undo(), again.len()), (timeline.undo(), timeline.len()));
@@ -147,11 +147,11 @@ fn quick_clicks_are_done_again_from_their_link() {
 }
 
 #[test]
-fn deeds_that_go_back_in_time_are_no_link_of_ours() {
-    let deed =
-        |position, name: &str| Deed { position, act: DeedAct::Command(Rc::new(produce(name))) };
+fn actions_that_go_back_in_time_are_no_link_of_ours() {
+    let action =
+        |position, name: &str| (Place::Position(position), UserActionKind::Command(Rc::new(produce(name))));
     let mut timeline = play(library::FREE_PLAY);
-    assert_eq!(timeline.repeat(&[deed(0, "a"), deed(5, "b"), deed(2, "c"), deed(5, "d")]), 2);
+    assert_eq!(timeline.repeat(&[action(0, "a"), action(5, "b"), action(2, "c"), action(5, "d")]), 2);
 }
 
 proptest! {

@@ -180,7 +180,7 @@ fn a_link_keeps_the_level_where_its_release_supports_it() {
         ("kafka=3.6&metadata=zookeeper&finalized=4.0", "3.6-zookeeper", 1),
     ] {
         let mut link = Link::read(&format!("s?{query}"));
-        let run = link.play(Rc::clone(&scenario)).unwrap();
+        let (run, _) = link.play(Rc::clone(&scenario)).unwrap();
         assert_eq!((&*run.last().kafka().name(), link.notes.len()), (name, notes), "{query}");
     }
 }

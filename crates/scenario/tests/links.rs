@@ -20,7 +20,7 @@ use crate::commands::{any_command, any_group};
 /// Plays what a link says; `None` where it names no scenario, which whoever opens it has to say.
 fn play(link: &mut Link) -> Option<Timeline> {
     let scenario = library::scenario(&link.slug)?;
-    Some(link.play(Rc::new(scenario)).expect("the library fits together"))
+    Some(link.play(Rc::new(scenario)).expect("the library fits together").0)
 }
 
 /// What the page lets a reader set.
@@ -89,9 +89,11 @@ proptest! {
         let mut read = Link::read(&text);
         prop_assert_eq!(&read, &link);
         prop_assert_eq!(read.write(), text);
-        let again = play(&mut read).expect("it is in the library");
+        let mut again = play(&mut read).expect("it is in the library");
         prop_assert_eq!(&read, &link, "nothing was noted");
         prop_assert_eq!(again.last().digest(), digest);
+        let position = link.at.map_or(0, |at| again.reach(at));
+        prop_assert_eq!(Link::to(&link.slug, &again, position), link);
     }
 }
 
@@ -151,16 +153,34 @@ fn what_is_done_to_a_cluster_of_one_broker_is_in_its_link() {
 }
 
 #[test]
-fn hundreds_of_deeds_are_in_a_link() {
+fn hundreds_of_actions_are_in_a_link() {
     let mut timeline = play(&mut Link::read("two-crashes")).expect("it is in the library");
-    for deed in 0..250 {
-        let broker = BrokerId(deed % 3);
+    for action in 0..250 {
+        let broker = BrokerId(action % 3);
         timeline.act(timeline.len(), Command::Flush(broker)).expect("it is there");
     }
     let mut again = Link::read(&Link::to("two-crashes", &timeline, 0).write());
     let played = play(&mut again).expect("it is in the library");
-    assert_eq!((again.notes, played.deeds().len()), (Vec::new(), 250));
+    assert_eq!((again.notes, played.user_actions().len()), (Vec::new(), 250));
     assert_eq!(played.fingerprint(), timeline.fingerprint());
+}
+
+#[test]
+fn a_link_by_hand_states_times() {
+    let mut link = Link::read("hw-gate?do=1500ms:k1;20s:s1&at=20s");
+    let scenario = Rc::new(library::scenario("hw-gate").expect("it is in the library"));
+    let (run, position) = link.play(Rc::clone(&scenario)).expect("it starts");
+    assert_eq!(link.notes, []);
+    let times: Vec<_> = run.user_actions().iter().map(|it| run.time_at(it.position)).collect();
+    assert_eq!((times, position), (vec![1_500, 20_000], run.position_at(20_000)));
+
+    let mut late = Link::read("hw-gate?at=2h");
+    let (run, position) = late.play(scenario).expect("it starts");
+    assert!(matches!(&late.notes[..], [Note::Instead(part, _)] if part == "at=2h"));
+    assert_eq!(position, run.len());
+    for wrong in ["at=2x", "at=s", "at=1.5s", "at=2s.", "at=99999999999999999d"] {
+        assert_eq!(Link::read(&format!("hw-gate?{wrong}")).notes, [Note::left_out(wrong)]);
+    }
 }
 
 #[test]
@@ -174,7 +194,7 @@ fn what_does_not_hold_is_noted_with_what_does() {
         link,
         Link {
             notes: link.notes.clone(),
-            deeds: link.deeds.clone(),
+            actions: link.actions.clone(),
             ..Link::to("hw-gate", &timeline, timeline.len())
         }
     );

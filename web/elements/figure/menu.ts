@@ -25,11 +25,9 @@ export function workbenchUrl(base: string, { slug, text, lang, player, scene }: 
   return `${base}workbench.html?lang=${lang}#${player.link(scene, slug, statementsOf(text))}`;
 }
 
-function editorUrl(base: string, { text, lang, outline: { settings, before, controls }, player, scene }: Context): string {
+function editorUrl(base: string, { text, lang, outline: { settings, before, controls }, player }: Context): string {
   // Changed settings become the text's own, so they have to include the side of the switch.
-  const inForce = new URLSearchParams(settings && player.query(scene));
-  inForce.delete("at");
-  const choices = { settings: inForce.toString(), ...(before !== undefined && { before }), controls: controls.map(({ name }) => name).join() };
+  const choices = { settings: settings && player.settings(), ...(before !== undefined && { before }), controls: controls.map(({ name }) => name).join() };
   return `${base}write.html?lang=${lang}#${new URLSearchParams({ ...choices, text }).toString()}`;
 }
 

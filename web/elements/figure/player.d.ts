@@ -38,6 +38,7 @@ declare module "wasm:player" {
     label: string;
     lead: string;
     rest: string;
+    position: number;
     steps: number;
     lost: boolean;
     warning?: string;
@@ -94,7 +95,7 @@ declare module "wasm:player" {
     judge(scene: number, choice: number): Feedback | undefined;
     sequence(): string;
     table(scene: number): string;
-    query(scene: number): string;
+    settings(): string;
     withControls(text: string, names: string): string;
     still(scene: number, theme: Theme | "auto", narrow?: boolean): string;
     animated(theme: Theme | "auto", narrow?: boolean): string;

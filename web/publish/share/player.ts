@@ -16,6 +16,6 @@ export function openFigure(subject: Subject, text: string, loaded?: typeof Playe
   if (!loaded) throw new Error("the player is not loaded");
   const player = loaded.open(text, subject.settings, "", subject.lang, false);
   player.compare(subject.before);
-  const distances = player.outline().scenes.map((_, scene) => Math.abs(Number(new URLSearchParams(player.query(scene)).get("at")) - subject.position));
+  const distances = player.outline().scenes.map(({ position }) => Math.abs(position - subject.position));
   return { player, scene: distances.lastIndexOf(Math.min(...distances)) };
 }

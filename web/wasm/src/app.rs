@@ -134,7 +134,7 @@ impl Component for App {
             idle: None,
             frame: None,
             frame_at: 0,
-            address: address::Address::new(&store.link()),
+            address: address::Address::of(&store),
             stage: NodeRef::default(),
             watcher: None,
             focused_menu: None,
@@ -215,7 +215,10 @@ impl Component for App {
                 if let Some((_, by)) = self.wanted.take_if(|(wanted, _)| *wanted == *link) {
                     let mut store = self.store.borrow_mut();
                     store.apply(Intent::Brought(link, file));
-                    store.replaced.take_if(|_| by == AskedBy::Address);
+                    if by == AskedBy::Address {
+                        store.replaced = None;
+                        self.address.keep(&store);
+                    }
                 }
             }
             RootMessage::Intent(intent) => {

@@ -5,7 +5,7 @@ use std::rc::Rc;
 
 use highwater_engine::Cluster;
 use highwater_scenario::Settings;
-use highwater_scenario::{Deed, Frame, Timeline};
+use highwater_scenario::{Frame, Place, Timeline};
 
 use crate::moment::Moment;
 
@@ -21,7 +21,7 @@ pub(super) struct PlayedColumn {
     settings: Settings,
     /// `None` where the scenario can't be played like that.
     timeline: Option<Timeline>,
-    /// How many of the reader's deeds were done again.
+    /// How many of the reader's actions were done again.
     done: usize,
 }
 
@@ -92,7 +92,7 @@ impl Column<'_> {
         self.timeline().map(|timeline| timeline.state_at(self.position))
     }
 
-    /// How many of so many deeds were done again.
+    /// How many of so many actions were done again.
     pub(super) fn done(&self, all: usize) -> usize {
         match &self.run {
             ColumnRun::Own(_) => all,
@@ -106,7 +106,7 @@ fn plain(settings: &Settings, timeline: &Timeline) -> Settings {
     settings.with_shortest_kafka(timeline.model())
 }
 
-/// What all deeds of one column may cost together, in the units of [`highwater_scenario::budget`].
+/// What all actions of one column may cost together, in the units of [`highwater_scenario::budget`].
 const WORK_MAX: u32 = 20_000_000;
 
 fn play(own: &Timeline, settings: Settings) -> PlayedColumn {
@@ -116,14 +116,14 @@ fn play(own: &Timeline, settings: Settings) -> PlayedColumn {
     };
     timeline.show(own.shown());
     let mut spent = 0;
-    for deed in own.deeds() {
+    for action in own.user_actions() {
         // Another run gets to a time by other steps; a reader acted at a time.
-        let position = at_the_same_time(own, deed.position, &timeline);
-        if timeline.repeat(&[Deed { position, act: deed.act.clone() }]) == 0 {
+        let position = at_the_same_time(own, action.position, &timeline);
+        if timeline.repeat(&[(Place::Position(position), action.kind.clone())]) == 0 {
             break;
         }
         played.done += 1;
-        // Each deed is played to its end, to find the time of the next one.
+        // Each action is played to its end, to find the time of the next one.
         let work = |frame: Option<&Frame>| frame.map_or(0, |frame| frame.work);
         spent += work(timeline.frames().next_back()) - work(timeline.frame(position));
         if WORK_MAX < spent {

@@ -92,9 +92,9 @@ fn notes(moment: Moment<'_>, column: &Column<'_>, timeline: &Timeline) -> Vec<Li
     if !is_at_end(moment) && at == end && at < moment.timeline.time_at(moment.position) {
         notes.push(phrase::ended(lang, &caption::time(lang, end)));
     }
-    let all = moment.timeline.deeds().len();
+    let all = moment.timeline.user_actions().len();
     if column.done(all) < all {
-        notes.push(phrase::deeds(lang, column.done(all) as u32, all as u32));
+        notes.push(phrase::actions(lang, column.done(all) as u32, all as u32));
     }
     if *timeline.script_end() != ScriptEnd::Finished {
         notes.push(changed::ended(timeline.script_end(), timeline.model(), lang).say(lang));

@@ -25,7 +25,7 @@ const PARTITION: &[&str] = &[
     "question",
     "without",
     "exhibit",
-    "deeds",
+    "operations",
     "limit",
     "no_reduction",
 ];
@@ -113,8 +113,8 @@ pub(crate) struct ExploreArgs {
     #[arg(long, value_name = "N", help_heading = "Bounds")]
     pub(super) faults: Option<u8>,
     /// Maximum admin operations: clean-stop, reassignment, reconfiguration
-    #[arg(long, value_name = "N", help_heading = "Bounds")]
-    pub(super) deeds: Option<u8>,
+    #[arg(long = "deeds", value_name = "N", help_heading = "Bounds")]
+    pub(super) operations: Option<u8>,
     #[arg(long, value_name = "KIND=N", value_parser = limit, help = limit_help(), help_heading = "Bounds")]
     pub(super) limit: Vec<(FaultKind, Option<u8>)>,
     /// Maximum distinct states
@@ -173,7 +173,7 @@ impl ExploreArgs {
 
     /// Whether the arguments bound the faults or admin operations.
     pub(super) fn has_fault_budget(&self) -> bool {
-        self.faults.or(self.deeds).is_some()
+        self.faults.or(self.operations).is_some()
             || self.exhibit.is_some()
             || !self.limit.is_empty()
             || !self.without.is_empty()
@@ -185,7 +185,7 @@ fn guard() -> NameParser<Guard> {
 }
 
 fn kinds() -> Vec<&'static str> {
-    let kinds = Disturbance::KINDS.iter().chain(&Disturbance::DEED_KINDS);
+    let kinds = Disturbance::KINDS.iter().chain(&Disturbance::OPERATION_KINDS);
     let names: BTreeSet<&str> = kinds.map(|(_, name)| *name).collect();
     Vec::from_iter(names)
 }

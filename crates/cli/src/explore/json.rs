@@ -65,7 +65,8 @@ struct EarlierSearch {
 #[derive(Serialize)]
 struct Bounds {
     faults: Option<Limits>,
-    deeds: Option<Limits>,
+    #[serde(rename = "deeds")]
+    operations: Option<Limits>,
     states: u32,
     depth: Option<u32>,
     bytes: Option<u64>,
@@ -90,7 +91,8 @@ enum KindLimit {
 #[derive(Serialize)]
 struct Counterexample {
     faults: u32,
-    deeds: u32,
+    #[serde(rename = "deeds")]
+    operations: u32,
     steps: Vec<Step>,
     scenario: Option<String>,
 }
@@ -99,7 +101,8 @@ struct Counterexample {
 struct Step {
     step: String,
     fault: bool,
-    deed: bool,
+    #[serde(rename = "deed")]
+    is_operation: bool,
     text: String,
 }
 
@@ -167,17 +170,17 @@ fn asked(request: &SearchRequest) -> Model {
 
 /// The bounds; one that is as large as can be is `null`.
 fn budget(request: &SearchRequest) -> Bounds {
-    let Budget { states, depth, bytes, faults, deeds } = request.budget();
-    let (faults, deeds) = match request {
+    let Budget { states, depth, bytes, faults, operations } = request.budget();
+    let (faults, operations) = match request {
         SearchRequest::Kafka(_) => (
             Some(limits(faults, &Disturbance::KINDS)),
-            Some(limits(deeds, &Disturbance::DEED_KINDS)),
+            Some(limits(operations, &Disturbance::OPERATION_KINDS)),
         ),
         SearchRequest::Reference(_) => (None, None),
     };
     Bounds {
         faults,
-        deeds,
+        operations,
         states: *states,
         depth: Some(*depth).filter(|depth| *depth < u32::MAX - 1),
         bytes: Some(*bytes).filter(|bytes| *bytes < u64::MAX),
@@ -205,12 +208,12 @@ fn violation(
     let steps = found.steps.iter().map(|step| Step {
         step: with_node_ids(&step.text, ids),
         fault: step.is_fault,
-        deed: step.is_deed,
+        is_operation: step.is_operation,
         text: told::sentence(request, step, &Locale::new(lang, ids)),
     });
     Some(Counterexample {
         faults: found.faults,
-        deeds: found.deeds,
+        operations: found.operations,
         steps: steps.collect(),
         scenario: super::playable(request, found, ids),
     })

@@ -46,7 +46,7 @@ fn kafka(args: &ExploreArgs, scenario: Option<&Scenario>) -> Result<KafkaRequest
     settings.check().map_err(RequestError::Settings)?;
     set(&mut request.question, args.question);
     set(&mut request.budget.faults.total, args.faults);
-    set(&mut request.budget.deeds.total, args.deeds);
+    set(&mut request.budget.operations.total, args.operations);
     for (kind, max) in &args.limit {
         request.limit(*kind, *max);
     }

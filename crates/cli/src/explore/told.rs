@@ -118,14 +118,14 @@ fn bounds(request: &SearchRequest, lang: Lang) -> String {
     parts.join(", ")
 }
 
-/// How many faults and deeds there may be.
+/// How many faults and operations there may be.
 fn happenings(request: &SearchRequest, lang: Lang) -> Vec<String> {
-    let Budget { faults, deeds, .. } = request.budget();
+    let Budget { faults, operations, .. } = request.budget();
     let mut parts = Vec::new();
     if let SearchRequest::Kafka(_) = request {
         parts.push(limits(fault_count(faults.total, lang), faults, &Disturbance::KINDS));
-        if 0 < deeds.total {
-            parts.push(limits(deed_count(deeds.total, lang), deeds, &Disturbance::DEED_KINDS));
+        if 0 < operations.total {
+            parts.push(limits(operation_count(operations.total, lang), operations, &Disturbance::OPERATION_KINDS));
         }
     }
     parts
@@ -147,8 +147,8 @@ fn fault_count(faults: impl Into<u32>, lang: Lang) -> String {
     count(faults.into(), lang, cli::one_fault, cli::faults)
 }
 
-fn deed_count(deeds: impl Into<u32>, lang: Lang) -> String {
-    count(deeds.into(), lang, cli::one_operation, cli::operations)
+fn operation_count(operations: impl Into<u32>, lang: Lang) -> String {
+    count(operations.into(), lang, cli::one_operation, cli::operations)
 }
 
 /// A count in the singular or the plural.
@@ -163,13 +163,13 @@ fn count(
 
 fn violated(request: &SearchRequest, found: &Violation, locale: &Locale, text: &mut String) {
     let steps = count(found.steps.len() as u32, locale.lang, cli::one_step, cli::steps);
-    let faults = match (found.faults, found.deeds) {
+    let faults = match (found.faults, found.operations) {
         (faults, 0) => fault_count(faults, locale.lang),
-        (0, deeds) => {
-            format!("{}, {}", cli::no_fault(locale.lang), deed_count(deeds, locale.lang))
+        (0, operations) => {
+            format!("{}, {}", cli::no_fault(locale.lang), operation_count(operations, locale.lang))
         }
-        (faults, deeds) => {
-            format!("{}, {}", fault_count(faults, locale.lang), deed_count(deeds, locale.lang))
+        (faults, operations) => {
+            format!("{}, {}", fault_count(faults, locale.lang), operation_count(operations, locale.lang))
         }
     };
     let fewest = match request {
@@ -179,7 +179,7 @@ fn violated(request: &SearchRequest, found: &Violation, locale: &Locale, text: &
     };
     let _ = writeln!(text, "{}: {fewest}", cli::violated(locale.lang));
     for (number, step) in (1..).zip(&found.steps) {
-        let mark = match (step.is_fault, step.is_deed) {
+        let mark = match (step.is_fault, step.is_operation) {
             (true, _) => cli::fault_tag(locale.lang),
             (_, true) => cli::operation_tag(locale.lang),
             _ => String::new(),

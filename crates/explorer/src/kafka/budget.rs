@@ -15,6 +15,6 @@ pub fn usual_budget(faults: u8) -> Budget {
         faults: FaultLimits::of_any_kind(faults)
             .with(Disturbance::BLACKOUT, 0)
             .with(Disturbance::RECONFIGURATION, 0),
-        deeds: FaultLimits::of_any_kind(0).with(Disturbance::RECONFIGURATION, 0),
+        operations: FaultLimits::of_any_kind(0).with(Disturbance::RECONFIGURATION, 0),
     }
 }

@@ -316,17 +316,17 @@ impl Model for Kafka {
         }
         self.disturbances(world, out);
         if self.has_operator() {
-            out.retain(|step| !self.is_deed(*step));
+            out.retain(|step| !self.is_operation(*step));
         }
     }
 
-    fn deeds(&self, world: &World, out: &mut Vec<Step>) {
+    fn operations(&self, world: &World, out: &mut Vec<Step>) {
         if self.is_pruned(world) {
             return;
         }
         self.moves(world, out);
         self.disturbances(world, out);
-        out.retain(|step| self.is_deed(*step));
+        out.retain(|step| self.is_operation(*step));
     }
 
     fn fault_kind(&self, step: Step) -> FaultKind {

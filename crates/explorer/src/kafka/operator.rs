@@ -1,7 +1,7 @@
 //! What an operator does on purpose: above all, the partition is moved to other replicas.
 //!
 //! Without an operator the replicas never change, and no state says what they are. A broker that is stopped or a setting
-//! that is changed counts as a fault then: something must have happened. With an operator both are deeds.
+//! that is changed counts as a fault then: something must have happened. With an operator both are operations.
 //!
 //! The controller takes the replica count of a topic's first partition for all partitions of the topic. So the
 //! explored partition is the second one of its topic where there is an operator, and the first one stays as it was.
@@ -53,7 +53,7 @@ impl fmt::Display for MoveTarget {
 }
 
 impl Kafka {
-    /// The partition under these settings, with an operator if the budget has deeds.
+    /// The partition under these settings, with an operator if the budget has operations.
     ///
     /// # Errors
     /// As [`Settings::check`].
@@ -63,7 +63,7 @@ impl Kafka {
         budget: &Budget,
     ) -> Result<Kafka, SettingsError> {
         let kafka = Kafka::new(settings, question)?;
-        Ok(if budget.deeds.total == 0 { kafka } else { kafka.with_operator() })
+        Ok(if budget.operations.total == 0 { kafka } else { kafka.with_operator() })
     }
 
     /// The same partition with an operator.
@@ -90,9 +90,9 @@ impl Kafka {
         if self.has_operator() { &Assumption::WITH_OPERATOR } else { &Assumption::USUAL }
     }
 
-    /// Whether a step counts as a deed and not as a fault.
+    /// Whether a step counts as an operation and not as a fault.
     #[must_use]
-    pub fn is_deed(&self, step: Step) -> bool {
+    pub fn is_operation(&self, step: Step) -> bool {
         self.has_operator() && matches!(step, Step::Fault(fault) if fault.is_on_purpose())
     }
 

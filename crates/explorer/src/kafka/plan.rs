@@ -4,7 +4,7 @@
 //! for an exchange the one between follower and leader is mended until its effect is seen. Whoever
 //! shall fall behind is left alone for long before, while the others ask now and then.
 //!
-//! Nothing here knows a cluster; whoever plays a plan turns a [`Deed`] into a command and a [`Sign`]
+//! Nothing here knows a cluster; whoever plays a plan turns an [`Instruction`] into a command and a [`Sign`]
 //! into a condition.
 
 use highwater_protocol::epoch_cache::EpochEntry;

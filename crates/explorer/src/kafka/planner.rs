@@ -68,8 +68,8 @@ impl<'a> Planner<'a> {
         self.lines.push(PlanLine { step: self.at, action });
     }
 
-    fn deed(&mut self, deed: Instruction) {
-        self.push(PlanAction::Do(deed));
+    fn instruct(&mut self, instruction: Instruction) {
+        self.push(PlanAction::Do(instruction));
     }
 
     fn until(&mut self, sign: Sign) {
@@ -89,13 +89,13 @@ impl<'a> Planner<'a> {
     fn prepare(&mut self) {
         self.wait(LONG);
         if self.question == Forbidden::ConsumedRecordLost {
-            self.deed(Instruction::Consume);
+            self.instruct(Instruction::Consume);
         }
         let brokers: Vec<BrokerId> =
             self.worlds.first().into_iter().flat_map(World::brokers).collect();
         for (number, broker) in brokers.iter().enumerate() {
             for other in &brokers[number + 1..] {
-                self.deed(Instruction::Cut(Party::Broker(*broker), Party::Broker(*other)));
+                self.instruct(Instruction::Cut(Party::Broker(*broker), Party::Broker(*other)));
             }
         }
         self.wait(SHORT);
@@ -106,21 +106,21 @@ impl<'a> Planner<'a> {
             Step::Write => {
                 let leader = self.world(number)?.partition().leader?;
                 self.produced += 1;
-                self.deed(Instruction::Produce(self.produced, leader));
+                self.instruct(Instruction::Produce(self.produced, leader));
             }
             Step::Exchange(follower) => self.exchange(number, follower)?,
             Step::Drop(follower) => self.until(Sign::OutOfIsr(follower)),
             Step::Fence(broker) => self.until(Sign::Fenced(broker)),
             Step::Start(broker) => {
-                self.deed(Instruction::Start(broker));
+                self.instruct(Instruction::Start(broker));
                 self.until(Sign::InUse(broker));
             }
             Step::Rejoin(broker) => {
-                self.deed(Instruction::Mend(Party::Broker(broker), Party::Controller));
+                self.instruct(Instruction::Mend(Party::Broker(broker), Party::Controller));
                 self.wait(SHORT);
                 self.until(Sign::InUse(broker));
             }
-            Step::PreferredElection => self.deed(Instruction::PreferredElection),
+            Step::PreferredElection => self.instruct(Instruction::PreferredElection),
             Step::Fault(fault) => self.fault(number, fault),
         }
         Some(())
@@ -138,7 +138,7 @@ impl<'a> Planner<'a> {
         };
         let ended: Vec<BrokerId> = before.brokers().filter(ended).collect();
         for broker in ended {
-            self.deed(Instruction::Mend(Party::Broker(broker), Party::Controller));
+            self.instruct(Instruction::Mend(Party::Broker(broker), Party::Controller));
         }
     }
 
@@ -152,30 +152,30 @@ impl<'a> Planner<'a> {
         }
         match fault {
             Disturbance::CleanStop(broker) => {
-                self.deed(Instruction::Stop(broker, End::Clean.into()));
+                self.instruct(Instruction::Stop(broker, End::Clean.into()));
                 self.until(Sign::Down(broker));
             }
-            Disturbance::Crash(broker) => self.deed(Instruction::Stop(broker, End::Crash.into())),
+            Disturbance::Crash(broker) => self.instruct(Instruction::Stop(broker, End::Crash.into())),
             Disturbance::PowerCut(broker) => {
-                self.deed(Instruction::Stop(broker, End::PowerCut.into()))
+                self.instruct(Instruction::Stop(broker, End::PowerCut.into()))
             }
             Disturbance::Blackout => {
                 // One after the other: nobody can do anything meanwhile, and their sessions run
                 // out in the order in which the schedule has it.
                 for broker in self.running_by_fencing(number) {
-                    self.deed(Instruction::Stop(broker, End::PowerCut.into()));
+                    self.instruct(Instruction::Stop(broker, End::PowerCut.into()));
                     self.wait(GAP);
                 }
             }
             Disturbance::Lag(follower) => self.until(Sign::OutOfIsr(follower)),
             Disturbance::Isolate(broker) => {
-                self.deed(Instruction::Cut(Party::Broker(broker), Party::Controller));
+                self.instruct(Instruction::Cut(Party::Broker(broker), Party::Controller));
             }
             Disturbance::SetMinInsyncReplicas(value) => {
-                self.deed(Instruction::SetMinInsyncReplicas(value))
+                self.instruct(Instruction::SetMinInsyncReplicas(value))
             }
-            Disturbance::Reassign(target) => self.deed(Instruction::Reassign(target)),
-            Disturbance::CancelReassignment => self.deed(Instruction::CancelReassignment),
+            Disturbance::Reassign(target) => self.instruct(Instruction::Reassign(target)),
+            Disturbance::CancelReassignment => self.instruct(Instruction::CancelReassignment),
         }
     }
 
@@ -209,14 +209,14 @@ impl<'a> Planner<'a> {
         let leader = before.replica(follower)?.following()?.leader?;
         let signs = signs(before, after, follower, self.has_epoch_cache)?;
         let (a, b) = (Party::Broker(follower), Party::Broker(leader));
-        self.deed(Instruction::Mend(a, b));
+        self.instruct(Instruction::Mend(a, b));
         if signs.is_empty() {
             self.wait(SHORT);
         }
         for sign in signs {
             self.until(sign);
         }
-        self.deed(Instruction::Cut(a, b));
+        self.instruct(Instruction::Cut(a, b));
         Some(())
     }
 
@@ -255,9 +255,9 @@ impl<'a> Planner<'a> {
         self.wait(LONG);
         for other in others {
             let (a, b) = (Party::Broker(other), Party::Broker(leader));
-            self.deed(Instruction::Mend(a, b));
+            self.instruct(Instruction::Mend(a, b));
             self.wait(SHORT);
-            self.deed(Instruction::Cut(a, b));
+            self.instruct(Instruction::Cut(a, b));
         }
     }
 

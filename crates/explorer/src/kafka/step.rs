@@ -154,7 +154,7 @@ impl Disturbance {
 
     /// Whether an operator does it, if there is one.
     pub(super) fn is_on_purpose(self) -> bool {
-        Disturbance::DEED_KINDS.iter().any(|(kind, _)| *kind == self.kind())
+        Disturbance::OPERATION_KINDS.iter().any(|(kind, _)| *kind == self.kind())
     }
 
     /// Other spellings of fault kinds, each with the kind's name. JSON output uses them for events and steps.
@@ -176,7 +176,7 @@ impl Disturbance {
     #[must_use]
     pub fn kind_by_name(name: &str) -> Option<FaultKind> {
         let name = Disturbance::canonical_name(name);
-        let mut kinds = Disturbance::KINDS.iter().chain(&Disturbance::DEED_KINDS);
+        let mut kinds = Disturbance::KINDS.iter().chain(&Disturbance::OPERATION_KINDS);
         let found = kinds.find(|(_, known)| *known == name);
         found.map(|(kind, _)| *kind)
     }
@@ -227,8 +227,8 @@ impl Disturbance {
         (Disturbance::RECONFIGURATION, "reconfiguration"),
     ];
 
-    /// What is no fault but a deed where there is an operator.
-    pub const DEED_KINDS: [(FaultKind, &'static str); 3] = [
+    /// What is no fault but an operation where there is an operator.
+    pub const OPERATION_KINDS: [(FaultKind, &'static str); 3] = [
         (Disturbance::REASSIGNMENT, "reassignment"),
         (Disturbance::CLEAN_STOP, "clean-stop"),
         (Disturbance::RECONFIGURATION, "reconfiguration"),

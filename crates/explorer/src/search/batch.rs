@@ -22,8 +22,8 @@ const TYPICAL_LENGTH: usize = 32;
 pub(super) enum Pass {
     /// The faults of the states with one fault less.
     Faults,
-    /// The deeds of the states with one deed less.
-    Deeds,
+    /// The operations of the states with one operation less.
+    Operations,
     /// The steps of the states with as many of both.
     Steps,
 }
@@ -71,7 +71,7 @@ impl<A: Copy> Batch<A> {
     ) {
         let charge = match self.pass {
             Pass::Faults => Some(Charge::Fault),
-            Pass::Deeds => Some(Charge::Deed),
+            Pass::Operations => Some(Charge::Operation),
             Pass::Steps => None,
         };
         // Local buffers, since neighbouring batches share cache lines and belong to other threads.
@@ -139,7 +139,7 @@ impl Pass {
         state: &M::State,
         actions: &mut Vec<M::Action>,
     ) {
-        let Budget { faults, deeds, .. } = budget;
+        let Budget { faults, operations, .. } = budget;
         let is_free = |limits: &FaultLimits, action| limits.is_free(model.fault_kind(action));
         match self {
             Pass::Steps => {
@@ -149,18 +149,18 @@ impl Pass {
                     model.faults(state, &mut listed);
                     actions.extend(listed.drain(..).filter(|action| is_free(faults, *action)));
                 }
-                if deeds.free != 0 {
-                    model.deeds(state, &mut listed);
-                    actions.extend(listed.drain(..).filter(|action| is_free(deeds, *action)));
+                if operations.free != 0 {
+                    model.operations(state, &mut listed);
+                    actions.extend(listed.drain(..).filter(|action| is_free(operations, *action)));
                 }
             }
             Pass::Faults => {
                 model.faults(state, actions);
                 actions.retain(|action| !is_free(faults, *action));
             }
-            Pass::Deeds => {
-                model.deeds(state, actions);
-                actions.retain(|action| !is_free(deeds, *action));
+            Pass::Operations => {
+                model.operations(state, actions);
+                actions.retain(|action| !is_free(operations, *action));
             }
         }
     }

@@ -7,7 +7,7 @@ pub struct FaultKind(pub u8);
 /// How many kinds of fault there can be.
 pub const FAULT_KINDS: usize = 8;
 
-/// How many faults a schedule may have, or how many deeds. Healing is never limited.
+/// How many faults a schedule may have, or how many operations. Healing is never limited.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub struct FaultLimits {
     /// All kinds together.
@@ -76,21 +76,21 @@ pub struct Budget {
     pub bytes: u64,
     /// Most faults.
     pub faults: FaultLimits,
-    /// Most deeds: what somebody does on purpose.
-    pub deeds: FaultLimits,
+    /// Most operations: what somebody does on purpose.
+    pub operations: FaultLimits,
 }
 
 impl Budget {
-    /// No bound but those of the machine; no faults and no deeds.
+    /// No bound but those of the machine; no faults and no operations.
     #[must_use]
     pub fn unlimited() -> Budget {
         let none = FaultLimits::NONE;
-        Budget { states: u32::MAX, depth: u32::MAX - 1, bytes: u64::MAX, faults: none, deeds: none }
+        Budget { states: u32::MAX, depth: u32::MAX - 1, bytes: u64::MAX, faults: none, operations: none }
     }
 
-    /// Whether schedules can differ in how many deeds they have and in how many faults.
+    /// Whether schedules can differ in how many operations they have and in how many faults.
     pub(super) fn mixes(&self) -> bool {
-        0 < self.faults.total && 0 < self.deeds.total
+        0 < self.faults.total && 0 < self.operations.total
     }
 }
 

@@ -1,4 +1,4 @@
-//! What a state must remember of the faults and deeds that led to it, in a byte each.
+//! What a state must remember of the faults and operations that led to it, in a byte each.
 //!
 //! As little as possible, since states that remember different things are different states.
 
@@ -8,23 +8,23 @@ use crate::search::budget::{Budget, FaultKind};
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(super) enum Charge {
     Fault,
-    Deed,
+    Operation,
 }
 
 /// The counters that stand before a state's own bytes.
 pub(super) struct ChargeCounters {
     faults: Vec<FaultKind>,
-    deeds: Vec<FaultKind>,
-    /// How many counters there are. Where faults and deeds mix, the last one counts all deeds: a state that is first
-    /// found with few faults and many deeds may lead further with one fault more and no deed yet.
+    operations: Vec<FaultKind>,
+    /// How many counters there are. Where faults and operations mix, the last one counts all operations: a state that is first
+    /// found with few faults and many operations may lead further with one fault more and no operation yet.
     len: usize,
 }
 
 impl ChargeCounters {
     pub(super) fn new(budget: &Budget) -> ChargeCounters {
-        let (faults, deeds) = (budget.faults.counted(), budget.deeds.counted());
-        let len = faults.len() + deeds.len() + usize::from(budget.mixes());
-        ChargeCounters { faults, deeds, len }
+        let (faults, operations) = (budget.faults.counted(), budget.operations.counted());
+        let len = faults.len() + operations.len() + usize::from(budget.mixes());
+        ChargeCounters { faults, operations, len }
     }
 
     pub(super) fn len(&self) -> usize {
@@ -41,9 +41,9 @@ impl ChargeCounters {
     ) -> bool {
         let (limit, counted, first) = match charge {
             Charge::Fault => (budget.faults.of(kind), &self.faults, 0),
-            Charge::Deed => (budget.deeds.of(kind), &self.deeds, self.faults.len()),
+            Charge::Operation => (budget.operations.of(kind), &self.operations, self.faults.len()),
         };
-        if charge == Charge::Deed && budget.mixes() {
+        if charge == Charge::Operation && budget.mixes() {
             used[self.len - 1] += 1;
         }
         match counted.iter().position(|counted| *counted == kind) {

@@ -1,6 +1,6 @@
-//! Which states were found with how many faults and deeds in how many steps.
+//! Which states were found with how many faults and operations in how many steps.
 //!
-//! A layer is what so many faults and so many deeds lead to: first come the layers without a fault, by deeds, then
+//! A layer is what so many faults and so many operations lead to: first come the layers without a fault, by operations, then
 //! those with one. States are numbered as they are found: layer by layer, within a layer depth by depth. So the states
 //! of one layer and depth are a range of numbers, and the ranges are all that has to be remembered.
 
@@ -15,8 +15,8 @@ pub(super) struct Layers {
 
 impl Layers {
     /// The first layer is begun.
-    pub(super) fn new(deeds_max: u8) -> Layers {
-        Layers { width: usize::from(deeds_max) + 1, finished: vec![Vec::new()] }
+    pub(super) fn new(operations_max: u8) -> Layers {
+        Layers { width: usize::from(operations_max) + 1, finished: vec![Vec::new()] }
     }
 
     /// The latest layer.
@@ -28,7 +28,7 @@ impl Layers {
         layer / self.width
     }
 
-    pub(super) fn deeds_of(&self, layer: usize) -> usize {
+    pub(super) fn operations_of(&self, layer: usize) -> usize {
         layer % self.width
     }
 
@@ -37,10 +37,10 @@ impl Layers {
         self.latest().checked_sub(self.width)
     }
 
-    /// The layer with one deed less than the latest one.
-    pub(super) fn a_deed_before(&self) -> Option<usize> {
+    /// The layer with one operation less than the latest one.
+    pub(super) fn an_operation_before(&self) -> Option<usize> {
         let layer = self.latest();
-        if self.deeds_of(layer) == 0 { None } else { layer.checked_sub(1) }
+        if self.operations_of(layer) == 0 { None } else { layer.checked_sub(1) }
     }
 
     /// Begins the next layer, unless it has too many faults or nothing can lead to it or to a later one.

@@ -1,6 +1,6 @@
-//! Bounded breadth-first search over a model: fewest faults first, then fewest deeds, then fewest steps.
+//! Bounded breadth-first search over a model: fewest faults first, then fewest operations, then fewest steps.
 //!
-//! A fault goes wrong, a deed is done on purpose; both are limited, and which is which is the model's
+//! A fault goes wrong, an operation is done on purpose; both are limited, and which is which is the model's
 //! business. So whatever takes no fault at all is found before everything else.
 //!
 //! States are compared exactly, byte by byte, in the encoding that the model gives them, so two

@@ -22,12 +22,12 @@ pub trait Model {
         let _ = (state, out);
     }
 
-    /// What somebody can do on purpose in a state. Each of these costs one deed.
-    fn deeds(&self, state: &Self::State, out: &mut Vec<Self::Action>) {
+    /// What somebody can do on purpose in a state. Each of these costs one operation.
+    fn operations(&self, state: &Self::State, out: &mut Vec<Self::Action>) {
         let _ = (state, out);
     }
 
-    /// The kind of an action that [`Model::faults`] or [`Model::deeds`] named.
+    /// The kind of an action that [`Model::faults`] or [`Model::operations`] named.
     fn fault_kind(&self, action: Self::Action) -> FaultKind {
         let _ = action;
         FaultKind(0)

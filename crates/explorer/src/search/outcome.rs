@@ -9,7 +9,7 @@ pub enum Status {
     /// There is more to do.
     Working,
     /// The property with this number does not hold in some state; no state where it fails has
-    /// fewer faults, or as many and fewer deeds, or as many of both and fewer steps. Running on looks for the properties that are left;
+    /// fewer faults, or as many and fewer operations, or as many of both and fewer steps. Running on looks for the properties that are left;
     /// when none is left, the last answer is repeated.
     Violated(usize),
     /// Every state within the limits of faults was seen; the properties that were not reported hold
@@ -44,8 +44,8 @@ pub struct Schedule<M: Model> {
     pub steps: Vec<(M::Action, M::State)>,
     /// How many of the actions are faults.
     pub faults: u32,
-    /// How many of the actions are deeds.
-    pub deeds: u32,
+    /// How many of the actions are operations.
+    pub operations: u32,
 }
 
 impl<M: Model> Schedule<M> {

@@ -126,10 +126,10 @@ fn a_search_with_nowhere_to_go_is_exhausted() {
     assert_eq!(search.progress().distinct, 1);
 }
 
-/// The first kind of arrow that is a deed and no fault.
-const DEED: u8 = 4;
+/// The first kind of arrow that is an operation and no fault.
+const OPERATION: u8 = 4;
 
-/// Nodes and arrows; some arrows are faults, some are deeds. It should never come to the goal.
+/// Nodes and arrows; some arrows are faults, some are operations. It should never come to the goal.
 #[derive(Clone)]
 struct Digraph {
     edges: Vec<Edge>,
@@ -156,13 +156,13 @@ impl Model for Digraph {
     }
 
     fn faults(&self, node: &u8, out: &mut Vec<Edge>) {
-        let is_fault = |edge: &&Edge| edge.fault.is_some_and(|kind| kind.0 < DEED);
+        let is_fault = |edge: &&Edge| edge.fault.is_some_and(|kind| kind.0 < OPERATION);
         out.extend(self.edges.iter().filter(|edge| edge.from == *node).filter(is_fault));
     }
 
-    fn deeds(&self, node: &u8, out: &mut Vec<Edge>) {
-        let is_deed = |edge: &&Edge| edge.fault.is_some_and(|kind| DEED <= kind.0);
-        out.extend(self.edges.iter().filter(|edge| edge.from == *node).filter(is_deed));
+    fn operations(&self, node: &u8, out: &mut Vec<Edge>) {
+        let is_operation = |edge: &&Edge| edge.fault.is_some_and(|kind| OPERATION <= kind.0);
+        out.extend(self.edges.iter().filter(|edge| edge.from == *node).filter(is_operation));
     }
 
     fn fault_kind(&self, edge: Edge) -> FaultKind {
@@ -331,24 +331,24 @@ fn the_shortest_way_is_found_in_random_digraphs_and_slices_change_nothing() {
     }
 }
 
-/// The fewest faults, then deeds, then steps to every node.
+/// The fewest faults, then operations, then steps to every node.
 fn fewest(edges: &[Edge], nodes: usize, budget: &Budget) -> Vec<Option<(u32, u32, u32)>> {
-    let (faults, deeds) = (usize::from(budget.faults.total), usize::from(budget.deeds.total));
-    let at = |node: usize, fault: usize, deed: usize| (node * 9 + fault) * 9 + deed;
+    let (faults, operations) = (usize::from(budget.faults.total), usize::from(budget.operations.total));
+    let at = |node: usize, fault: usize, operation: usize| (node * 9 + fault) * 9 + operation;
     let mut best: Vec<Option<u32>> = vec![None; at(nodes, 0, 0)];
     best[0] = Some(0);
     // No shortest way is longer than this.
-    for _ in 0..nodes * (faults + 1) * (deeds + 1) {
+    for _ in 0..nodes * (faults + 1) * (operations + 1) {
         for edge in edges {
-            let is_deed = edge.fault.is_some_and(|kind| DEED <= kind.0);
-            let (more_faults, more_deeds) =
-                (usize::from(edge.fault.is_some() && !is_deed), usize::from(is_deed));
+            let is_operation = edge.fault.is_some_and(|kind| OPERATION <= kind.0);
+            let (more_faults, more_operations) =
+                (usize::from(edge.fault.is_some() && !is_operation), usize::from(is_operation));
             for fault in 0..=faults - more_faults.min(faults) {
-                for deed in 0..=deeds - more_deeds.min(deeds) {
-                    let beyond = faults < fault + more_faults || deeds < deed + more_deeds;
-                    let Some(steps) = best[at(edge.from.into(), fault, deed)] else { continue };
+                for operation in 0..=operations - more_operations.min(operations) {
+                    let beyond = faults < fault + more_faults || operations < operation + more_operations;
+                    let Some(steps) = best[at(edge.from.into(), fault, operation)] else { continue };
                     let slot =
-                        &mut best[at(edge.to.into(), fault + more_faults, deed + more_deeds)];
+                        &mut best[at(edge.to.into(), fault + more_faults, operation + more_operations)];
                     if !beyond && slot.is_none_or(|known| steps + 1 < known) {
                         *slot = Some(steps + 1);
                     }
@@ -356,13 +356,13 @@ fn fewest(edges: &[Edge], nodes: usize, budget: &Budget) -> Vec<Option<(u32, u32
             }
         }
     }
-    let all = |node| (0..=faults).flat_map(move |f| (0..=deeds).map(move |d| (node, f, d)));
+    let all = |node| (0..=faults).flat_map(move |f| (0..=operations).map(move |d| (node, f, d)));
     let known = |(node, f, d)| Some((f as u32, d as u32, best[at(node, f, d)]?));
     (0..nodes).map(|node| all(node).filter_map(known).min()).collect()
 }
 
 #[test]
-fn faults_come_before_deeds_and_deeds_before_steps() {
+fn faults_come_before_operations_and_operations_before_steps() {
     let mut dice = Dice(11);
     let mut mixed = 0;
     for round in 0..80 {
@@ -370,12 +370,12 @@ fn faults_come_before_deeds_and_deeds_before_steps() {
         let mut edges = random_edges(&mut dice, nodes);
         for edge in &mut edges {
             if dice.below(4) == 0 {
-                edge.fault = Some(FaultKind(DEED));
+                edge.fault = Some(FaultKind(OPERATION));
             }
         }
         let budget = Budget {
             faults: FaultLimits::of_any_kind(round % 3),
-            deeds: FaultLimits::of_any_kind(round % 4),
+            operations: FaultLimits::of_any_kind(round % 4),
             ..Budget::unlimited()
         };
         let expected = fewest(&edges, nodes as usize, &budget);
@@ -385,9 +385,9 @@ fn faults_come_before_deeds_and_deeds_before_steps() {
                 Status::Violated(_) => search.violation(0),
                 _ => None,
             };
-            let found = found.map(|trace| (trace.faults, trace.deeds, trace.steps.len() as u32));
+            let found = found.map(|trace| (trace.faults, trace.operations, trace.steps.len() as u32));
             assert_eq!(found, expected[usize::from(goal)], "{edges:?} to {goal}: {budget:?}");
-            mixed += u32::from(found.is_some_and(|(faults, deeds, _)| 0 < faults && 0 < deeds));
+            mixed += u32::from(found.is_some_and(|(faults, operations, _)| 0 < faults && 0 < operations));
         }
     }
     assert!(5 < mixed, "only {mixed} ways have both");

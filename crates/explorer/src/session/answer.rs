@@ -32,8 +32,8 @@ pub struct StepLine {
     pub text: String,
     /// Whether it counts as a fault.
     pub is_fault: bool,
-    /// Whether it counts as an operator's deed.
-    pub is_deed: bool,
+    /// Whether it counts as an operator's operation.
+    pub is_operation: bool,
 }
 
 /// The least that must go wrong.
@@ -41,8 +41,8 @@ pub struct StepLine {
 pub struct Violation {
     /// How many of the steps are faults. No schedule has fewer,
     pub faults: u32,
-    /// nor as many and fewer deeds, nor as many of both and fewer steps.
-    pub deeds: u32,
+    /// nor as many and fewer operations, nor as many of both and fewer steps.
+    pub operations: u32,
     /// What happens, in order.
     pub steps: Vec<StepLine>,
     /// The schedule in the scenario language; `None` where the engine can't play it: of the abstract

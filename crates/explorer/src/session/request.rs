@@ -199,8 +199,8 @@ impl KafkaRequest {
             None => limits.with_free(kind),
         };
         self.budget.faults = limited(self.budget.faults);
-        if Disturbance::DEED_KINDS.iter().any(|(deed, _)| *deed == kind) {
-            self.budget.deeds = limited(self.budget.deeds);
+        if Disturbance::OPERATION_KINDS.iter().any(|(operation, _)| *operation == kind) {
+            self.budget.operations = limited(self.budget.operations);
         }
     }
 
@@ -264,7 +264,7 @@ fn kafka(text: &str) -> Result<KafkaRequest, RequestError> {
                 request.budget.faults.total = line.number_as("faults are a number below 256")?;
             }
             "deeds" => {
-                request.budget.deeds.total = line.number_as("deeds are a number below 256")?;
+                request.budget.operations.total = line.number_as("`deeds` is a number below 256")?;
             }
             "limit" => {
                 let (kind, most) = fault_limit(line.value)

@@ -28,7 +28,7 @@ impl SearchSubject for Kafka {
     }
 
     fn violation(&self, trace: &Schedule<Kafka>, budget: &Budget) -> Option<Violation> {
-        self.as_violation(&trace.actions(), (trace.faults, trace.deeds), budget)
+        self.as_violation(&trace.actions(), (trace.faults, trace.operations), budget)
     }
 }
 
@@ -39,7 +39,7 @@ impl SearchSubject for AnyOrder {
 
     /// `None` also for what does not happen in the order of Kafka.
     fn violation(&self, trace: &Schedule<AnyOrder>, budget: &Budget) -> Option<Violation> {
-        self.kafka().as_violation(&self.as_in_kafka(trace)?, (trace.faults, trace.deeds), budget)
+        self.kafka().as_violation(&self.as_in_kafka(trace)?, (trace.faults, trace.operations), budget)
     }
 }
 
@@ -47,7 +47,7 @@ impl Kafka {
     fn as_violation(
         &self,
         steps: &[Step],
-        (faults, deeds): (u32, u32),
+        (faults, operations): (u32, u32),
         budget: &Budget,
     ) -> Option<Violation> {
         let slug = format!("found-{}", self.question().name());
@@ -56,12 +56,12 @@ impl Kafka {
         let line = |step: &Step| {
             let costs =
                 |limits: &FaultLimits| matches!(step, Step::Fault(f) if !limits.is_free(f.kind()));
-            let is_deed = self.is_deed(*step) && costs(&budget.deeds);
-            let is_fault = !self.is_deed(*step) && costs(&budget.faults);
-            StepLine { text: step.to_string(), is_fault, is_deed }
+            let is_operation = self.is_operation(*step) && costs(&budget.operations);
+            let is_fault = !self.is_operation(*step) && costs(&budget.faults);
+            StepLine { text: step.to_string(), is_fault, is_operation }
         };
         let steps = steps.iter().map(line).collect();
-        Some(Violation { faults, deeds, steps, scenario })
+        Some(Violation { faults, operations, steps, scenario })
     }
 }
 
@@ -74,10 +74,10 @@ impl SearchSubject for Reference {
         let line = |action: &ReferenceAction| StepLine {
             text: action.to_string(),
             is_fault: false,
-            is_deed: false,
+            is_operation: false,
         };
         let steps = trace.actions().iter().map(line).collect();
-        Some(Violation { faults: 0, deeds: 0, steps, scenario: None })
+        Some(Violation { faults: 0, operations: 0, steps, scenario: None })
     }
 }
 

@@ -139,8 +139,8 @@ impl<'a> Replay<'a> {
                 Ok(())
             }
             PlanAction::Until(sign) => self.until(sign),
-            PlanAction::Do(deed) => {
-                let command = self.command(*deed);
+            PlanAction::Do(instruction) => {
+                let command = self.command(*instruction);
                 self.submit(command)
             }
         }
@@ -151,8 +151,8 @@ impl<'a> Replay<'a> {
         done.map_err(|refusal| format!("{command:?} is refused: {refusal:?}"))
     }
 
-    fn command(&self, deed: Instruction) -> Command {
-        match deed {
+    fn command(&self, instruction: Instruction) -> Command {
+        match instruction {
             Instruction::Produce(number, leader) => self.produce(&format!("r{number}"), leader),
             Instruction::Consume => Command::consume_from(self.place, Offset::ZERO),
             Instruction::Cut(a, b) => Command::CutLink(node(a), node(b)),

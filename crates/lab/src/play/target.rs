@@ -10,7 +10,7 @@ use highwater_engine::mirror::Site;
 use highwater_protocol::KafkaVersion;
 use highwater_scenario::condition::Claim;
 use highwater_scenario::model::{Scenario, Statement};
-use highwater_scenario::timeline::DeedAct;
+use highwater_scenario::timeline::UserActionKind;
 use highwater_scenario::{Action, Settings};
 use serde_json::{Value, json};
 
@@ -67,11 +67,11 @@ impl RealPlayer<'_> {
     fn respond(&mut self, pair: &Scenario, request: Request) -> LabResult<Value> {
         Ok(match request {
             Request::Command(text)
-                if let Some(DeedAct::Command(command)) = pair
-                    .parse_deeds(&format!("0:{}", text.replace(' ', "~")))
+                if let Some(UserActionKind::Command(command)) = pair
+                    .parse_user_actions(&format!("0:{}", text.replace(' ', "~")))
                     .0
                     .pop()
-                    .map(|it| it.act) =>
+                    .map(|(_, kind)| kind) =>
             {
                 match self.operate(&command)? {
                     Deal::Done => Value::Null,

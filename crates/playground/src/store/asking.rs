@@ -163,7 +163,7 @@ impl Store {
         Request::Run {
             lang: self.lang,
             settings: self.runs.now.settings().write(),
-            actions: self.choices.scenario.format_deeds(self.runs.now.deeds()),
+            actions: self.choices.scenario.format_user_actions(self.runs.now.user_actions()),
             fingerprint: self.runs.now.fingerprint(),
             scenario: self.choices.text.to_string(),
         }

@@ -5,7 +5,7 @@ use std::rc::Rc;
 use highwater_engine::capacity::FastForward;
 use highwater_engine::mirror::Site;
 use highwater_scenario::model::Scenario;
-use highwater_scenario::{BranchId, Deed, Settings, Timeline, failures};
+use highwater_scenario::{BranchId, UserAction, Settings, Timeline, failures};
 use highwater_storyboard::runs::Before;
 
 /// Where the scenario comes from.
@@ -39,7 +39,7 @@ pub struct Choices {
     /// The `fast.forward` that the positions of a link need. It lasts until the settings or the scenario change.
     pub fast_forward: Option<FastForward>,
     /// The user's actions that are not part of the text yet.
-    pub actions: Vec<Deed>,
+    pub actions: Vec<UserAction>,
     /// The branch of the timeline that has these actions.
     pub branch: BranchId,
     pub before: Option<Before>,
@@ -74,7 +74,7 @@ impl Choices {
             scenario: Rc::clone(run.model()),
             settings: user_settings(run),
             fast_forward: run.settings().fast_forward(),
-            actions: run.deeds().to_vec(),
+            actions: run.user_actions().to_vec(),
             branch: run.selected(),
             before: None,
             site: None,
@@ -99,7 +99,7 @@ impl Choices {
     #[must_use]
     pub fn play(&self) -> Option<Timeline> {
         let mut run = Timeline::run(Rc::clone(&self.scenario), self.run_settings()).ok()?;
-        run.repeat(&self.actions);
+        run.repeat(&self.actions.iter().map(UserAction::to_repeat).collect::<Vec<_>>());
         Some(run)
     }
 
@@ -119,12 +119,12 @@ impl Choices {
         if has_same_script && run.selected() != self.branch {
             run.select(self.branch);
         }
-        has_same_script && run.deeds() == self.actions
+        has_same_script && run.user_actions() == self.actions
     }
 
     /// Takes over the actions that were done to the chosen run.
     pub(super) fn follow(&mut self, run: &Timeline) {
-        run.deeds().clone_into(&mut self.actions);
+        run.user_actions().clone_into(&mut self.actions);
         self.branch = run.selected();
     }
 

@@ -22,7 +22,7 @@ impl Store {
         self.clock.waiting_for(self.runs.milestones())
     }
 
-    /// Begins a run that was just opened. A live one plays by itself.
+    /// Begins a run that was just opened. A live one plays by itself, unless it opens at a position.
     pub(super) fn start_at(&mut self, position: usize) {
         let is_own_cluster = self.choices.scenario.is_own_cluster() && self.runs.now.is_live();
         if position == 0
@@ -36,7 +36,7 @@ impl Store {
         } else {
             self.go_to(position);
         }
-        self.is_playing = self.runs.now.is_live() && self.motion == Motion::Full && !self.is_held();
+        self.is_playing = position == 0 && self.runs.now.is_live() && self.motion == Motion::Full && !self.is_held();
     }
 
     pub(super) fn go_to_time(&mut self, time: Millis) {

@@ -7,15 +7,19 @@ use highwater_scenario::Settings;
 use highwater_scenario::library::{self, LibraryEntry};
 use highwater_scenario::link::{FREE_PLAY, Link, Note, OWN_TEXT};
 use highwater_scenario::model::Scenario;
+use highwater_scenario::outcome::user_partitions;
 use highwater_scenario::{Timeline, failures};
 use highwater_storyboard::runs::Before;
 
 use super::{Choices, Notice, Source, Store};
 use crate::challenge::Challenge;
-use crate::intent::{Intent, Panel};
+use crate::intent::{Intent, Panel, Partitions};
 
 /// The former address of the editor.
 pub const WRITE: &str = "write";
+
+/// In a link, in place of a partition's name.
+pub(super) const ALL_PARTITIONS: &str = "all";
 
 /// A scenario that was opened.
 pub(super) struct Opened {
@@ -25,6 +29,7 @@ pub(super) struct Opened {
     pub(super) notice: Option<Notice>,
     /// The position to begin at.
     pub(super) at: usize,
+    pub(super) partitions: Option<Partitions>,
 }
 
 /// The scenario of the library whose text is needed for what a link asks for, if any is.
@@ -63,8 +68,9 @@ pub(super) fn open(asked: &Link, file: Option<&str>) -> Opened {
     }
     if let Some(text) = text
         && let Ok(scenario) = Scenario::parse(&text)
-        && let Ok(timeline) = link.play(Rc::new(scenario))
+        && let Ok((timeline, at)) = link.play(Rc::new(scenario))
     {
+        let partitions = open_partitions(&mut link, &timeline);
         let notice = (!link.notes.is_empty()).then_some(Notice::BrokenLink(link.notes));
         let choices = Choices {
             before: link
@@ -73,7 +79,7 @@ pub(super) fn open(asked: &Link, file: Option<&str>) -> Opened {
             site: link.shown,
             ..Choices::of(source, text, &timeline)
         };
-        return Opened { choices, timeline, notice, at: link.at };
+        return Opened { choices, timeline, notice, at, partitions };
     }
     // A test reads the text of free play, so this ends.
     let mut opened = open(&Link { slug: FREE_PLAY.to_owned(), ..Link::default() }, None);
@@ -85,6 +91,19 @@ pub(super) fn open(asked: &Link, file: Option<&str>) -> Opened {
         }
     });
     opened
+}
+
+/// The partitions that a link has open. An unknown name is added to its notes.
+fn open_partitions(link: &mut Link, timeline: &Timeline) -> Option<Partitions> {
+    let (name, cluster) = (link.partition.as_deref()?, timeline.last());
+    if name == ALL_PARTITIONS {
+        return Some(Partitions::All);
+    }
+    let id = user_partitions(cluster).find(|id| cluster.config().partition_name(*id) == name);
+    if id.is_none() {
+        link.notes.push(Note::left_out(&format!("partition={name}")));
+    }
+    id.map(Partitions::One)
 }
 
 /// Says that another scenario is shown than the one that was asked for.
@@ -168,7 +187,7 @@ impl Store {
         self.last_set = None;
         self.plays_finding = false;
         self.menu = None;
-        (self.pan, self.opened, self.has_opened_replicas) = (None, None, false);
+        (self.pan, self.opened, self.has_opened_replicas) = (None, opened.partitions, false);
         self.position = 0;
         self.derive();
     }

@@ -128,7 +128,7 @@ impl Store {
     /// Whether a finding is played, and the user has not acted in it.
     #[must_use]
     pub fn is_finding(&self) -> bool {
-        self.choices.is_finding && self.runs.now.deeds().is_empty()
+        self.choices.is_finding && self.runs.now.user_actions().is_empty()
     }
 
     /// Leaves a finding before a setting changes. Its script cuts links to hold fetches back, which would count as an

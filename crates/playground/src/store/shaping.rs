@@ -192,7 +192,7 @@ impl Store {
             is_made_by_hand,
             ..Choices::of(Source::OwnText, text.into(), &timeline)
         };
-        self.take(Opened { choices, timeline, notice: None, at: 0 });
+        self.take(Opened { choices, timeline, notice: None, at: 0, partitions: None });
         // The hours of a copy may be gone with the load.
         let time = if had_sizes { time.min(self.runs.now.last().now()) } else { time };
         self.extend_until(time);

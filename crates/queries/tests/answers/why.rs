@@ -17,7 +17,7 @@ fn steps(answer: &Answer) -> Vec<&ChainStep> {
 }
 
 /// What nobody's rule decides: somebody did it, or a machine.
-fn is_a_deed(fact: &Fact) -> bool {
+fn is_an_action(fact: &Fact) -> bool {
     matches!(
         fact,
         Fact::Stopped { .. }
@@ -78,7 +78,7 @@ fn check(slug: &str, event: &Event, answer: &Answer) {
     let what = format!("{slug}, event {}: {:?}", event.id.0, event.fact);
     let steps = steps(answer);
     assert!((1..=6).contains(&steps.len()), "{what}: {} steps", steps.len());
-    assert!(!steps[0].rule.is_empty() || is_a_deed(&event.fact), "{what}: no rule");
+    assert!(!steps[0].rule.is_empty() || is_an_action(&event.fact), "{what}: no rule");
     let mut position = usize::MAX;
     for step in steps {
         assert!(!step.what.is_empty() && !step.when.is_empty(), "{what}");

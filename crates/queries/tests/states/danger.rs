@@ -351,14 +351,14 @@ fn what_a_reader_wrote_to_the_only_broker_is_in_danger() {
     let scenario = library::text("hw-gate").expect("it is there");
     let mut link = Link::read("hw-gate?brokers=1");
     let played = library::scenario("hw-gate").map(|scenario| link.play(Rc::new(scenario)));
-    let mut timeline = played.expect("it is there").expect("it fits together");
+    let (mut timeline, _) = played.expect("it is there").expect("it fits together");
     let write = Command::Produce(Produce::new("m9", PartitionId(0)));
     timeline.act(timeline.len(), write).expect("it runs");
     let mut session = Session::new();
     let made = session.respond(&Request::Run {
         lang: Lang::En,
         settings: timeline.settings().write(),
-        actions: timeline.model().format_deeds(timeline.deeds()),
+        actions: timeline.model().format_user_actions(timeline.user_actions()),
         fingerprint: timeline.fingerprint(),
         scenario: scenario.to_owned(),
     });

@@ -41,6 +41,18 @@ pub(crate) struct Cursor<'t> {
     pub(crate) comparison: Option<Comparison>,
 }
 
+/// The length of a duration's unit.
+pub(crate) fn unit_in_ms(unit: &str) -> Option<Millis> {
+    Some(match unit {
+        "ms" => 1,
+        "s" => 1_000,
+        "m" | "min" => 60_000,
+        "h" => 3_600_000,
+        "d" => DAY,
+        _ => return None,
+    })
+}
+
 impl<'t> Cursor<'t> {
     pub(crate) fn new(line: u32, tokens: &'t Tokens<'t>) -> Cursor<'t> {
         Cursor {
@@ -264,16 +276,9 @@ impl<'t> Cursor<'t> {
     pub(crate) fn duration_up_to(&mut self, most: Millis) -> Parsed<Millis> {
         let spot = self.word(Kind::Duration)?;
         let digits = spot.text.trim_end_matches(|c: char| c.is_ascii_alphabetic());
-        let unit = match &spot.text[digits.len()..] {
-            "ms" => 1,
-            "s" => 1_000,
-            "m" | "min" => 60_000,
-            "h" => 3_600_000,
-            "d" => DAY,
-            _ => {
-                let accepted = vec![Alternative::Kind(Kind::Duration)];
-                return Err(self.fail_at(spot, Problem::Unexpected).accepting(accepted));
-            }
+        let Some(unit) = unit_in_ms(&spot.text[digits.len()..]) else {
+            let accepted = vec![Alternative::Kind(Kind::Duration)];
+            return Err(self.fail_at(spot, Problem::Unexpected).accepting(accepted));
         };
         let count = self.number_in(spot, digits, Kind::Duration)?;
         let ms = Millis::from(count) * unit;

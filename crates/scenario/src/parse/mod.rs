@@ -51,6 +51,7 @@ use crate::notes::ScenarioNotes;
 use crate::script::Action;
 use crate::settings::{Scope, Setting};
 use actions::{ALWAYS, SCRIPT_HEADS, ScriptHead};
+pub(crate) use cursor::unit_in_ms;
 use cursor::{Cursor, Parsed, words};
 use lexer::Tokens;
 use names::{Known, Names};

@@ -36,7 +36,7 @@ fn nothing_happens_in_a_run_that_is_full() {
     recording.work = WORK_MAX;
     let (len, now) = (recording.len(), recording.head().now());
     recording.go_on(1_000);
-    assert!(recording.settle(usize::MAX));
+    assert!(recording.settle(None));
     assert_eq!((recording.len(), recording.head().now()), (len, now));
     assert!(recording.fork(len / 2).work < WORK_MAX);
 }

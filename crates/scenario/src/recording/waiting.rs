@@ -6,6 +6,7 @@ use highwater_protocol::lag::Millis;
 
 use super::{FrameCause, Recording};
 use crate::budget::{RUN_MAX, WAIT_MAX};
+use crate::timeline::Place;
 
 /// How long a cluster gets to become quiet, from the end of its last copy or log recovery.
 const SETTLE_MS_MAX: Millis = 60_000;
@@ -66,9 +67,9 @@ impl Recording {
         self.head.has_sizes() && self.head.now() < RUN_MAX && self.head.is_rebuilding()
     }
 
-    /// Steps up to a position, as long as the run is live.
-    pub(crate) fn extend_to(&mut self, position: usize) {
-        while self.len < position && self.is_live() && !self.is_full() && self.proceed_unasked() {}
+    /// Steps up to a place, as long as the run is live.
+    pub(crate) fn extend_to(&mut self, place: Place) {
+        while !place.is_recorded(self) && self.is_live() && !self.is_full() && self.proceed_unasked() {}
     }
 
     /// Lets so much time pass, with what happens in it.
@@ -89,15 +90,21 @@ impl Recording {
         }
     }
 
-    /// Steps until the cluster is quiet, at most for as long as it gets and up to a position. Says
-    /// whether the position was not what ended it.
-    pub(crate) fn settle(&mut self, position: usize) -> bool {
+    /// Lets the time pass until a place, if the recording ends before it.
+    pub(crate) fn wait_for(&mut self, place: Place) {
+        if let Some(time) = place.time().filter(|time| self.head.now() < *time) {
+            self.go_on(time - self.head.now());
+        }
+    }
+
+    /// Steps until the cluster is quiet or its time for that is over. Returns false if it came to `next` first.
+    pub(crate) fn settle(&mut self, next: Option<Place>) -> bool {
         let mut until = self.head.now().saturating_add(SETTLE_MS_MAX);
         while !self.is_full()
             && self.head.next_at().is_some_and(|at| at <= until)
             && !self.head.is_quiet()
         {
-            if position <= self.len {
+            if next.is_some_and(|next| next.is_recorded(self)) {
                 return false;
             }
             self.proceed_unasked();

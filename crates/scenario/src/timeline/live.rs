@@ -4,7 +4,7 @@ use std::ops::Range;
 
 use highwater_protocol::lag::Millis;
 
-use super::Timeline;
+use super::{Place, Timeline};
 use crate::BranchId;
 use crate::availability::{Availability, Service, merged};
 
@@ -22,13 +22,12 @@ impl Timeline {
     #[doc(hidden)]
     #[must_use]
     pub fn follows_script(&self) -> bool {
-        self.deeds.is_empty() || self.is_live() && self.selected == BranchId(0)
+        self.actions.is_empty() || self.is_live() && self.selected == BranchId(0)
     }
 
     /// Records a live run up to a position, within its work budget. Returns whether that position exists.
     pub fn extend_to(&mut self, position: usize) -> bool {
-        self.other.as_mut().unwrap_or(&mut self.original).extend_to(position);
-        position <= self.len()
+        self.reach(Place::Position(position)) == position
     }
 
     /// Records a live run up to a time, within its work budget.

@@ -121,7 +121,7 @@ impl Timeline {
             _ => attempt(&scenario.as_long_run())?,
         };
         let script_duration = recording.head().now();
-        recording.settle(usize::MAX);
+        recording.settle(None);
         let end = recording.len();
         Ok(Timeline {
             scenario,
@@ -132,7 +132,7 @@ impl Timeline {
             other: None,
             branches: Branches::new(end),
             selected: BranchId(0),
-            deeds: Vec::new(),
+            actions: Vec::new(),
             undone: Vec::new(),
             shown: None,
         })

@@ -32,7 +32,7 @@ impl Timeline {
     fn has_same_script(&self, other: &Settings) -> bool {
         self.played.end == ScriptEnd::Finished
             && self.played.deviations.is_empty()
-            && self.deeds.is_empty()
+            && self.actions.is_empty()
             && self.fit() == Fit::Changed
             && self.scenario.fit(other) == Fit::Changed
             && self.scenario.script.iter().all(|statement| {

@@ -135,17 +135,21 @@ fn a_limit_names_what_used_it() {
 }
 
 #[test]
-fn links_keep_their_positions_under_either_way_of_skipping() {
+fn a_link_that_counts_steps_opens_at_their_time_and_skips_like_any_run() {
     let scenario = scenario("brokers=3;topic t rf=3 retention.ms=3600000;traffic 1MB/s;wait 3h");
-    let open = |address: &str| Link::read(address).play(Rc::clone(&scenario)).expect("it starts");
-    let (released, current) = (open("own-text?at=2000"), open("own-text"));
-    // The digest is from before retention checks were skipped.
-    assert_eq!(released.last().events_digest(), 0x884a_168e_4fb4_9cfe);
-    assert_eq!(released.settings().fast_forward(), Some(FastForward::Basic));
-    assert!(current.len() < released.len());
-    for run in [released, current] {
-        let again = open(&Link::to(OWN_TEXT, &run, 500).write());
-        assert_eq!((again.fingerprint(), again.settings()), (run.fingerprint(), run.settings()));
+    let run = |skipping| {
+        let settings = Settings::NONE.with_fast_forward(Some(skipping));
+        Timeline::run(Rc::clone(&scenario), settings).expect("it starts")
+    };
+    let (basic, full) = (run(FastForward::Basic), run(FastForward::Full));
+    assert_ne!(basic.time_at(500), full.time_at(500));
+    for (address, counted) in [("own-text?at=500", &basic), ("own-text?fast.forward=full&at=500", &full)] {
+        let mut link = Link::read(address);
+        let (opened, position) = link.play(Rc::clone(&scenario)).expect("it starts");
+        assert_eq!(link.at.and_then(|at| at.time()), Some(counted.time_at(500)));
+        assert_eq!(opened.time_at(position), full.time_at(full.position_at(counted.time_at(500))));
+        assert_eq!((opened.fingerprint(), opened.settings()), (full.fingerprint(), &Settings::NONE));
+        assert!(!Link::to(OWN_TEXT, &opened, position).write().contains("fast.forward"));
     }
 }
 

@@ -148,6 +148,6 @@ fn a_run_that_was_played_and_then_extended_by_hours_can_be_repeated() {
     let [mut run, mut again] = [(); 2].map(|()| loaded(Failure::NONE, Load::MEDIUM, 1));
     run.extend_until(run.last().now() + 7_000);
     run.extend_until(10_000_000);
-    again.repeat(run.deeds());
+    again.repeat(&run.user_actions().iter().map(|it| it.to_repeat()).collect::<Vec<_>>());
     assert_eq!((again.last().now(), again.fingerprint()), (10_000_000, run.fingerprint()));
 }

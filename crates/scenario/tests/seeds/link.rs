@@ -8,9 +8,9 @@ use highwater_scenario::Settings;
 use highwater_scenario::link::Link;
 use highwater_scenario::model::Scenario;
 use highwater_scenario::parse::is_control;
-use highwater_scenario::{Deed, DeedAct, Timeline};
+use highwater_scenario::{Place, UserAction, UserActionKind, Timeline};
 
-/// Topics, partitions that come later, and names that deeds may meet.
+/// Topics, partitions that come later, and names that actions may meet.
 const GROWING: &str = "\
 scenario growing
 cluster brokers=1,5,7 generation=kip320
@@ -23,7 +23,7 @@ grow events to=3
 until quiet
 ";
 
-/// A link without a name, or a line of settings, then deeds: what is read can be written and read again, and
+/// A link without a name, or a line of settings, then actions: what is read can be written and read again, and
 /// is done where it is short.
 pub(crate) fn any(data: &[u8]) {
     let text = String::from_utf8_lossy(data);
@@ -35,30 +35,29 @@ pub(crate) fn any(data: &[u8]) {
 
     let growing = Scenario::parse(GROWING).expect("it can be read");
     for scenario in [Scenario::free_play(3, 3), growing] {
-        let (deeds, _) = scenario.parse_deeds(acts.trim_end_matches('\n'));
-        check_deeds(&scenario, &deeds);
+        let (actions, _) = scenario.parse_user_actions(acts.trim_end_matches('\n'));
         let scenario = Rc::new(scenario);
         let mut timeline = Timeline::run(Rc::clone(&scenario), overrides).expect("a cluster");
-        timeline.repeat(short(&deeds));
-        check_deeds(&scenario, timeline.deeds());
+        timeline.repeat(short(&actions));
+        check_actions(&scenario, timeline.user_actions());
     }
 }
 
-fn check_deeds(scenario: &Scenario, deeds: &[Deed]) {
-    let written = scenario.format_deeds(deeds);
+fn check_actions(scenario: &Scenario, actions: &[UserAction]) {
+    let written = scenario.format_user_actions(actions);
     assert!(!written.contains(|c| c == ' ' || is_control(c)), "{written:?}");
-    assert_eq!(scenario.parse_deeds(&written), (deeds.to_vec(), ""), "{written}");
+    assert_eq!(scenario.parse_user_actions(&written), (actions.iter().map(UserAction::to_repeat).collect(), ""), "{written}");
 }
 
-/// The first deeds, as far as they take little time.
-fn short(deeds: &[Deed]) -> &[Deed] {
+/// The first actions, as far as they take little time.
+fn short(actions: &[(Place, UserActionKind)]) -> &[(Place, UserActionKind)] {
     let mut waited = 0;
-    let length = deeds.iter().take(12).take_while(|deed| {
-        waited += match &deed.act {
-            DeedAct::Advance(ms) => *ms,
-            DeedAct::Command(_) => 1_000,
+    let length = actions.iter().take(12).take_while(|(place, kind)| {
+        waited += match kind {
+            UserActionKind::Advance(ms) => *ms,
+            UserActionKind::Command(_) => 1_000,
         };
-        waited <= 60_000
+        waited <= 60_000 && place.time().is_none_or(|time| time <= 60_000)
     });
-    &deeds[..length.count()]
+    &actions[..length.count()]
 }

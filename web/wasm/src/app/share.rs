@@ -42,7 +42,7 @@ pub(super) fn open(store: &Store, on: &Callback<Intent>) {
         position: store.position(),
         sequence: store.cause_as_mermaid(),
         fragment: store.link().write_whole(),
-        start_fragment: Link { at: 0, ..store.link() }.write_whole(),
+        start_fragment: Link { at: None, ..store.link() }.write_whole(),
     };
     let opened = share_run(serde_wasm_bindgen::to_value(&run).expect("a run is plain data"));
     let on = on.clone();

@@ -70,7 +70,7 @@ impl<M: Model> Walk<M> {
             properties,
             store: SeenStates::new(),
             links: Vec::new(),
-            layers: Layers::new(budget.deeds.total),
+            layers: Layers::new(budget.operations.total),
             cursor: Frontier { depth: 0, pass: Pass::Steps, sources: 0..0, first: 0 },
             generated: 0,
             reported: Vec::new(),
@@ -176,7 +176,7 @@ impl<M: Model> Walk<M> {
     fn next_batch(&mut self, left: &mut usize) -> Option<Batch<M::Action>> {
         while self.cursor.sources.is_empty() && self.cursor.pass != Pass::Steps {
             self.cursor.pass =
-                if self.cursor.pass == Pass::Faults { Pass::Deeds } else { Pass::Steps };
+                if self.cursor.pass == Pass::Faults { Pass::Operations } else { Pass::Steps };
             self.cursor.sources = self.sources(self.cursor.pass);
         }
         let count = self.cursor.sources.len().min(BATCH_SIZE).min(*left);
@@ -189,7 +189,7 @@ impl<M: Model> Walk<M> {
     fn sources(&self, pass: Pass) -> Range<u32> {
         let layer = match pass {
             Pass::Faults => self.layers.a_fault_before(),
-            Pass::Deeds => self.layers.a_deed_before(),
+            Pass::Operations => self.layers.an_operation_before(),
             Pass::Steps => Some(self.layers.latest()),
         };
         let place = layer.zip(self.cursor.depth.checked_sub(1));
@@ -201,7 +201,7 @@ impl<M: Model> Walk<M> {
         let found = self.cursor.first..self.store.len();
         let is_beyond = self.budget.depth < self.cursor.depth as u32;
         let mut before =
-            [self.layers.a_fault_before(), self.layers.a_deed_before()].into_iter().flatten();
+            [self.layers.a_fault_before(), self.layers.an_operation_before()].into_iter().flatten();
         let nothing_to_come =
             found.is_empty() && before.all(|less| self.layers.depths(less) <= self.cursor.depth);
         self.layers.finish_depth(found);
@@ -324,7 +324,7 @@ impl<M: Model> Walk<M> {
         }
         steps.reverse();
         let layer = self.layers.layer_of(end);
-        let (faults, deeds) = (self.layers.faults_of(layer), self.layers.deeds_of(layer));
-        Schedule { start: self.state(at), steps, faults: faults as u32, deeds: deeds as u32 }
+        let (faults, operations) = (self.layers.faults_of(layer), self.layers.operations_of(layer));
+        Schedule { start: self.state(at), steps, faults: faults as u32, operations: operations as u32 }
     }
 }

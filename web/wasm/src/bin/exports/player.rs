@@ -315,14 +315,10 @@ impl Player {
         html::render(&Answer { blocks: vec![block], ..Answer::default() }, &self.locale().ids)
     }
 
-    /// The settings of the selected side and the position of a scene, as a query.
+    /// The settings of the selected side, as a query.
     #[must_use]
-    pub fn query(&self, scene: usize) -> String {
-        let run = self.run();
-        let position = run.scenes().get(scene).map_or(0, |scene| scene.position);
-        let settings = run.timeline().settings().write();
-        let separator = if settings.is_empty() { "" } else { "&" };
-        format!("{settings}{separator}at={position}")
+    pub fn settings(&self) -> String {
+        self.run().timeline().settings().write()
     }
 
     /// The part after `#` of a playground link with every choice. `slug` names a scenario of the library.

@@ -52,6 +52,8 @@ struct Scene {
     lead: String,
     /// The rest of the caption.
     rest: String,
+    /// The position in the run.
+    position: usize,
     /// The number of animation steps that lead to the scene.
     steps: usize,
     /// Whether an acknowledged record is lost in those steps.
@@ -172,6 +174,7 @@ impl Scene {
             label: figure::scene(lang, index as u32 + 1, run.scenes().len() as u32),
             lead: lead.to_owned(),
             rest: rest.to_owned(),
+            position: run.scenes()[index].position,
             steps: player.figure.beat_count(index),
             lost: run.scenes()[index].is_loss,
             warning: player.figure.warning(index, lang),
