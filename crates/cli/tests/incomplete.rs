@@ -2,7 +2,7 @@
 
 use crate::binary::{code, highwater};
 
-const STUCK: &str = "../../compat/588ab220/stuck.hw";
+const STUCK: &str = "../../stored-data/calls/stuck.hw";
 const CUT_SHORT: &str = "tests/incomplete/cut-short.hw";
 
 #[track_caller]

@@ -93,7 +93,7 @@ fn a_file_for_another_command_names_that_command() {
     let log = "[2026-12-28 10:00:00,000] INFO Kafka version: 3.9.0 (org.apache.kafka.common.utils.AppInfoParser)\n";
     let snapshot = std::fs::read_to_string(concat!(
         env!("CARGO_MANIFEST_DIR"),
-        "/../../compat/06841c04/broker-down.json"
+        "/../../stored-data/06841c04/snapshots/broker-down.json"
     ))
     .unwrap();
     for (name, text, expected) in [

@@ -65,7 +65,7 @@ fn a_weaker_acks_that_loses_nothing_is_not_called_safe() {
 fn a_released_text_that_fails_gets_the_line_that_restores_it() {
     let path = file(
         "released-kip101-loss.hw",
-        include_str!("../../../compat/fdaeafd/scenarios/kip101-loss.hw"),
+        include_str!("../../../stored-data/fdaeafd/scenarios/kip101-loss.hw"),
     );
     assert!(output(&format!("check {path}"), 1).contains("set broker.session.timeout.ms=9000"));
 }

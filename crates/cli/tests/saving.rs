@@ -102,7 +102,7 @@ fn a_full_disk_keeps_the_earlier_picture_and_leaves_no_other_file() {
 fn a_folder_that_can_not_be_filled_is_removed() {
     let folder = Folder::new();
     folder.write("compose.yaml", COMPOSE);
-    folder.write("topics.txt", include_str!("../../../compat/588ab220/cluster.txt"));
+    folder.write("topics.txt", include_str!("../../../stored-data/calls/cluster.txt"));
     for input in ["compose.yaml", "topics.txt"] {
         let save = format!("highwater before {input} --all --out {input}.out");
         let (code, errors) = folder.run(&format!("{FULL_DISK} 0; {save}"));

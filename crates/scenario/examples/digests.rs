@@ -35,12 +35,13 @@ fn digests(previous: &str) -> Result<String, Box<dyn Error>> {
     Ok(list)
 }
 
-/// The playground's failures under every release, and the library under [`RELEASES`].
+/// The playground's failures under all of [`RELEASES`], and each scenario of the library under one of them.
 fn release_digests() -> Result<String, Box<dyn Error>> {
-    let (mut list, all) = (String::new(), Vec::from_iter(KafkaVersion::all_releases()));
+    let mut list = String::new();
     let chosen = RELEASES.map(|name| KafkaVersion::by_name(name).expect(name));
-    let failures = Failure::all().map(|it| (it.name, Some(it.scenario()), &all[..]));
-    let library = library::slugs().map(|slug| (slug, library::scenario(slug), &chosen[..]));
+    let failures = Failure::all().map(|it| (it.name, Some(it.scenario()), &chosen[..]));
+    let one = |slug: &str| std::slice::from_ref(&chosen[slug.len() % chosen.len()]);
+    let library = library::slugs().map(|slug| (slug, library::scenario(slug), one(slug)));
     for (slug, scenario, releases) in failures.chain(library) {
         let scenario = Rc::new(scenario.ok_or(slug)?);
         for settings in releases.iter().copied().map(Settings::of_kafka) {

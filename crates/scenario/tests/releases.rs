@@ -178,7 +178,7 @@ fn a_text_that_relies_on_a_corrected_default_gets_the_line_that_restores_it() {
         let scenario = Rc::new(Scenario::parse(text).expect(text));
         Timeline::run_strict(scenario, Settings::NONE).expect(text).restoring_line()
     };
-    let released = include_str!("../../../compat/fdaeafd/scenarios/kip101-loss.hw");
+    let released = include_str!("../../../stored-data/fdaeafd/scenarios/kip101-loss.hw");
     let line = line_for(released).expect("a hint");
     let restored = released.replace("\ntopic ", &format!("\n{line}\ntopic "));
     assert!(holds(&restored), "{restored}");

@@ -282,7 +282,7 @@ fn a_pinned_setting_is_not_changed_by_the_script() {
     // The library's text says `set … always`; the released one does not.
     assert_eq!(timeline("unclean-election", settings).last().counters().unclean_elections, 1);
     let released =
-        Scenario::parse(include_str!("../../../compat/fdaeafd/scenarios/unclean-election.hw"));
+        Scenario::parse(include_str!("../../../stored-data/fdaeafd/scenarios/unclean-election.hw"));
     let timeline =
         Timeline::run_strict(Rc::new(released.expect("it is valid")), settings).expect("it fits");
     assert!(matches!(timeline.script_end(), ScriptEnd::Stuck { .. }));

@@ -8,4 +8,4 @@ import "./package/plugins.mjs";
 import "./package/publishing.mjs";
 import "./package/bundled.mjs";
 import "./package/archives.mjs";
-import "./package/compat.mjs";
+import "./package/calls.mjs";

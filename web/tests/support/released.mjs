@@ -1,10 +1,10 @@
-// The files in compat/, which each release generated.
+// The files in stored-data/.
 
 import { readFileSync } from "node:fs";
 
-export const RELEASES = ["fdaeafd", "588ab220", "06841c04", "e6668579", "d00cf315"];
+export const RELEASES = ["fdaeafd", "588ab220", "06841c04", "e6668579", "d00cf315", "ede79da1"];
 
-export const releasedBytes = (release, name) => readFileSync(new URL(`../../../compat/${release}/${name}`, import.meta.url));
+export const releasedBytes = (release, name) => readFileSync(new URL(`../../../stored-data/${release}/${name}`, import.meta.url));
 
 export const released = (release, name) => releasedBytes(release, name).toString().trim();
 

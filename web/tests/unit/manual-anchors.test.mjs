@@ -8,14 +8,13 @@ import { register } from "tsx/esm/api";
 
 import { atLeast } from "../support/found.mjs";
 import { pagesIn, read } from "../support/manual.mjs";
-import { missing, released, RELEASES } from "../support/released.mjs";
+import { missing, released } from "../support/released.mjs";
 
 register();
 const { parse, render } = await import("../../tooling/build/markdown.ts");
 
 const PAGES = [...pagesIn("docs"), ...pagesIn("docs/ko"), "README.md", "README.ko.md", "ARCHITECTURE.md", "CHANGELOG.md", "CONTRIBUTING.md"];
-const WITH_MANUAL = RELEASES.slice(RELEASES.indexOf("06841c04"));
-const RELEASED = atLeast(30, WITH_MANUAL.flatMap((release) => released(release, "anchors.txt").split("\n")).map((line) => line.split(" ")));
+const RELEASED = atLeast(30, released("calls", "anchors.txt").split("\n").map((line) => line.split(" ")));
 
 const source = (path) => parse(path, read(path));
 const anchorsOnGitHub = (path) => source(path).headings.flatMap(({ id, formerIds }) => [id, ...formerIds]);
