@@ -33,7 +33,6 @@ const UNLINTED = [
   "web/tests/browser/reader.mjs",
   "web/tests/browser/scenarios.test.mjs",
   "web/tests/browser/screenshots.mjs",
-  "web/tests/browser/serve.mjs",
   "web/tests/browser/stage.test.mjs",
   "web/tests/browser/story.test.mjs",
   "web/tests/browser/time.test.mjs",

@@ -221,10 +221,10 @@ fn transactional_id_kept(run: &Timeline) -> Option<Assumption> {
 
 fn invalid_configs(run: &Timeline) -> Vec<Assumption> {
     let (start, mut found) = (run.state_at(0), Vec::new());
-    let (kafka, deployment) = (start.kafka(), start.deployment());
+    let (kafka, config) = (start.kafka(), start.config());
     for topic in &start.config().topics {
-        let log = deployment.log_config(&topic.name, topic.retention.0, topic.compaction_lag.0);
-        for (setting, rejection) in log.rejections(kafka, deployment.log_dirs) {
+        let log = config.log_config(&topic.name, topic.retention, topic.compaction_lag);
+        for (setting, rejection) in log.rejections(kafka, config.log_dirs) {
             let assumption = Assumption::InvalidConfig(kafka, setting, rejection);
             if !found.contains(&assumption) {
                 found.push(assumption);
@@ -235,13 +235,13 @@ fn invalid_configs(run: &Timeline) -> Vec<Assumption> {
 }
 
 fn settings_at_old_level(run: &Timeline) -> Vec<Assumption> {
-    let (kafka, deployment) = (run.last().initial_kafka(), run.last().deployment());
+    let (kafka, config) = (run.last().initial_kafka(), run.last().config());
     let mut found = Vec::new();
-    if kafka.level_rejects_log_dirs(deployment.log_dirs) {
+    if kafka.level_rejects_log_dirs(config.log_dirs) {
         found.push(Assumption::LogDirsAtOldLevel(kafka));
     }
-    if deployment.brokers.fetches_last_tiered_offset.0
-        && deployment.has_tiered_topics()
+    if config.broker_settings.fetches_last_tiered_offset
+        && config.has_tiered_topics()
         && kafka.has_last_tiered_offset()
         && !kafka.lists_pending_upload_offset()
     {
@@ -258,7 +258,7 @@ fn tiering_turned_off(run: &Timeline) -> Option<Assumption> {
         }
         let is_tiered = |position| {
             let state = run.state_at(position);
-            state.deployment().tiering.0.get(topic).is_some_and(|tiering| tiering.is_enabled)
+            state.config().tiering.get(topic).is_some_and(|tiering| tiering.is_enabled)
         };
         let position = run.position_of(event.id)?;
         Some(is_tiered(position.checked_sub(1)?) && !is_tiered(position))
@@ -275,7 +275,7 @@ fn mirror_release(run: &Timeline) -> Option<Assumption> {
 
 /// Compares each preload with data that was written evenly over the topic's first `retention.ms`.
 fn preload_age(run: &Timeline) -> Option<Assumption> {
-    let capacity = &run.model().deployment().capacity.0;
+    let capacity = &run.model().config().capacity;
     if capacity.preloads.len() == capacity.preload_periods.len() {
         return None;
     }
@@ -291,7 +291,7 @@ fn preload_age(run: &Timeline) -> Option<Assumption> {
     });
     without_age.map(|preload| preload.partition).find_map(|partition| {
         let (topic, _) = states[0].config().partition(partition)?;
-        let limit = topic.retention.0.time.filter(|time| *time != UNLIMITED_TIME);
+        let limit = topic.retention.time.filter(|time| *time != UNLIMITED_TIME);
         let period = limit.unwrap_or(DEFAULT_TIME).max(1);
         let is_noticeable = |state: &&Cluster| {
             percent_kept_longer(run, state, partition, period) >= Some(NOTICEABLE_PERCENT)
@@ -308,8 +308,8 @@ fn percent_kept_longer(
     period: Millis,
 ) -> Option<u128> {
     let (topic, _) = state.config().partition(partition)?;
-    let tiering = state.deployment().tiering.0.get(&topic.name).filter(|tiers| tiers.is_enabled);
-    let retention = tiering.copied().unwrap_or_default().local_retention(topic.retention.0);
+    let tiering = state.config().tiering.get(&topic.name).filter(|tiers| tiers.is_enabled);
+    let retention = tiering.copied().unwrap_or_default().local_retention(topic.retention);
     let limit = retention.time.unwrap_or(DEFAULT_TIME);
     // After `limit`, new data has expired as well.
     let time = state.now().min(limit);

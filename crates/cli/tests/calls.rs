@@ -31,7 +31,8 @@ fn calls_keep_their_exit_codes_and_json_keys() {
         let (call, temporary) = (row[0], tempfile::tempdir().expect("a folder"));
         let argument = |word: &str| word.replace("$TMP", &temporary.path().to_string_lossy());
         let mut command = Command::new(env!("CARGO_BIN_EXE_highwater"));
-        let output = command.args(call.split(' ').map(argument)).current_dir(FOLDER).output().expect(call);
+        let output =
+            command.args(call.split(' ').map(argument)).current_dir(FOLDER).output().expect(call);
         assert_eq!(output.status.code(), row[1].parse().ok(), "{call}");
         let Some(pinned) = row.get(2) else { return };
         let mut keys = BTreeSet::new();
@@ -46,10 +47,13 @@ fn every_option_on_the_page_of_the_command_has_a_call() {
     let calls = calls();
     let used: BTreeSet<&str> = calls.iter().flat_map(|row| row[0].split(' ')).collect();
     let words = include_str!("../../../docs/cli.md").split(['`', ' ', '\n', ',', '=']);
-    let is_option = |word: &&str| word.strip_prefix("--").is_some_and(|it| it.starts_with(char::is_alphabetic));
+    let is_option =
+        |word: &&str| word.strip_prefix("--").is_some_and(|it| it.starts_with(char::is_alphabetic));
     let options: BTreeSet<&str> = words.filter(is_option).collect();
     assert!(options.len() > 30);
-    let of_cargo_or_examples = ["--locked", "--profile", "--path", "--git", "--flag", "--min.insync.replicas"];
-    let missing = Vec::from_iter(options.difference(&used).filter(|it| !of_cargo_or_examples.contains(it)));
+    let of_cargo_or_examples =
+        ["--locked", "--profile", "--path", "--git", "--flag", "--min.insync.replicas"];
+    let missing =
+        Vec::from_iter(options.difference(&used).filter(|it| !of_cargo_or_examples.contains(it)));
     assert!(missing.is_empty(), "{missing:?}");
 }

@@ -68,19 +68,26 @@ fn run_pin(run: &Timeline) -> String {
         ("script-failed", has_failed.into()),
     ];
     let counts = counts.iter().filter(|(_, count)| *count > 0);
-    format!("{}\t{}", times.join(" "), Vec::from_iter(counts.map(|(name, count)| format!("{name}={count}"))).join(" "))
+    format!(
+        "{}\t{}",
+        times.join(" "),
+        Vec::from_iter(counts.map(|(name, count)| format!("{name}={count}"))).join(" ")
+    )
 }
 
 #[test]
 fn texts_keep_their_statements() {
-    check(&RELEASES[..5], "statements.txt", |release, name| statements(&stored_text(release, name)));
+    check(&RELEASES[..5], "statements.txt", |release, name| {
+        statements(&stored_text(release, name))
+    });
 }
 
 #[test]
 fn texts_keep_the_times_of_their_actions_and_their_outcome() {
     check(&RELEASES[..5], "runs.txt", |release, row| {
         let (name, settings) = row.split_once(' ').expect(row);
-        let (scenario, settings) = (stored_text(release, name), Settings::read(settings).expect(row));
+        let (scenario, settings) =
+            (stored_text(release, name), Settings::read(settings).expect(row));
         run_pin(&Timeline::run(Rc::new(scenario), settings).expect(row))
     });
 }

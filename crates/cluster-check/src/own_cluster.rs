@@ -65,14 +65,14 @@ impl OwnCluster<'_> {
         let is_combined = brokers.iter().any(|it| it.is_controller);
         let is_exact = brokers.iter().enumerate().all(|(at, it)| it.is_controller == (at < voters));
         if is_combined {
-            setup.deployment.is_combined = true;
+            setup.config.is_combined = true;
             notes
                 .extend((!is_exact).then(|| text::combined_first(lang, voters.min(brokers.len()))));
         }
         notes.extend((voters < self.voters).then(|| text::fewer_voters(lang, voters)));
         if topic.is_min_isr_at_risk && topic.min_isr > 1 {
-            setup.deployment.min_insync_replicas = topic.min_isr.try_into().ok()?;
-            setup.deployment.inheriting_topics.insert(topic.name.as_str().into());
+            setup.config.min_insync_replicas = topic.min_isr.try_into().ok()?;
+            setup.config.inheriting_topics.insert(topic.name.as_str().into());
         }
         if self.has_static_voters {
             setup.is_static = Some(true);
@@ -82,7 +82,7 @@ impl OwnCluster<'_> {
         let is_valid =
             |rack: &&str| rack.len() <= MAX_RACK_NAME && is_name(&rack.replace('/', "-"));
         if racks.len() == brokers.len() && racks.iter().all(is_valid) {
-            setup.deployment.racks = racks.into_iter().map(Into::into).collect();
+            setup.config.racks = racks.into_iter().map(Into::into).collect();
             notes.extend((!is_combined).then(|| text::controller_racks(lang)));
         } else if !racks.is_empty() {
             notes.push(text::racks_dropped(lang));

@@ -5,7 +5,7 @@ mod setup;
 mod symmetry;
 
 pub(crate) use outcomes::{Outcomes, StableIsr, Trial};
-pub(crate) use setup::deployment;
+pub(crate) use setup::broker_settings;
 
 use highwater_assessment::danger::{FaultInjector, Writes};
 use highwater_engine::command::{Election, Node, Produce};

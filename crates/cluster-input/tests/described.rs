@@ -4,7 +4,7 @@ use std::fs;
 
 use highwater_cluster_input::{DescribedPartition, parse_description, parse_topics};
 use highwater_engine::command::Command;
-use highwater_engine::config::{ClusterConfig, PartitionId, Timings, TopicConfig};
+use highwater_engine::config::{ClusterConfig, PartitionId, TopicConfig};
 use highwater_engine::{Cluster, Event, Stop};
 use highwater_kafka_output::describe;
 use highwater_protocol::{BrokerId, Generation};
@@ -20,15 +20,12 @@ fn cluster(generation: Generation) -> Cluster {
         compaction_lag: Default::default(),
     };
     Cluster::start(ClusterConfig {
-        generation,
+        kafka: generation.into(),
         brokers: [1, 2, 3, 4].map(BrokerId).to_vec(),
         topics: vec![topic("orders"), topic("payments")],
-        preloads: Vec::new(),
-        timings: Timings::defaults(),
         fetch_records_max: 100,
         placement_seed: 17,
-        controllers: Default::default(),
-        group: Default::default(),
+        ..ClusterConfig::default()
     })
     .expect("a valid configuration")
 }

@@ -108,7 +108,7 @@ impl<'a> Diagram<'a> {
             scene,
             subject: subject.clone().including(scene),
             size,
-            locale: Locale::new(lang, &subject.deployment.node_ids),
+            locale: Locale::new(lang, &subject.config.node_ids),
             is_interactive: false,
             is_detailed: false,
             is_touch: false,

@@ -29,13 +29,13 @@ impl Cluster {
         let began = match what {
             Unfinished::Work => {
                 let work = self.members().iter().flat_map(|member| &member.work);
-                work.filter(|task| task.partition == partition).map(|task| task.since.0).min()
+                work.filter(|task| task.partition == partition).map(|task| task.since).min()
             }
             Unfinished::Writes => {
                 let writes = self.producer.pending.iter().map(|(batch, _)| batch);
                 let writes =
                     writes.filter(|batch| self.ledger.batch(**batch).partition == partition);
-                writes.filter_map(|batch| Some(self.ledger.send_times.0.get(batch)?.0)).min()
+                writes.filter_map(|batch| Some(self.ledger.send_times.get(batch)?.0)).min()
             }
         };
         began.map(|began| self.now - began)

@@ -27,7 +27,7 @@ impl Cluster {
         let serving = leaders.find(|id| self.acknowledges(*id, partition, acks));
         // A backlog with sizes takes a while to drain, and is acknowledged meanwhile.
         let is_draining = self.has_sizes()
-            && (self.traffic().awaiting_leader.0.contains(&partition)
+            && (self.traffic().awaiting_leader.contains(&partition)
                 || self.producer.pending.iter().any(|(id, it)| {
                     it.to == serving && self.ledger.batch(*id).partition == partition
                 }));

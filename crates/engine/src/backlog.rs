@@ -133,7 +133,7 @@ impl GroupStatus<'_> {
         let ledger = self.cluster.ledger();
         let in_work =
             self.members().flat_map(|member| &member.work).find(|task| task.record == record);
-        let polled = in_work.and_then(|task| task.part.0?.before).map(|before| before.bytes);
+        let polled = in_work.and_then(|task| task.part?.before).map(|before| before.bytes);
         let read =
             polled.unwrap_or_else(|| self.read_of(record).map_or(0, |read| read.progress(record)));
         ledger.retained_size(record).min(ledger.size_of(record).saturating_sub(read))
@@ -142,7 +142,7 @@ impl GroupStatus<'_> {
     /// The bytes that the group has processed of a record that it has not finished.
     #[must_use]
     pub fn processed_bytes(self, record: RecordId) -> u64 {
-        let abandoned = self.results().processed_parts.0.get(&record).copied().unwrap_or(0);
+        let abandoned = self.results().processed_parts.get(&record).copied().unwrap_or(0);
         let read =
             self.read_of(record).map(|read| read.progress(record).saturating_sub(read.missed));
         abandoned.max(read.unwrap_or(0)).min(self.cluster.ledger.size_of(record))
@@ -151,10 +151,10 @@ impl GroupStatus<'_> {
     /// The records with sizes that a consumer has polled or processed a part of, each with that consumer.
     pub fn records_in_progress(self) -> impl Iterator<Item = (u8, RecordId)> {
         let polled = self.members().flat_map(|member| {
-            let sized = member.work.iter().filter(|task| task.part.0.is_some());
+            let sized = member.work.iter().filter(|task| task.part.is_some());
             sized.map(|task| (member.id.consumer, task.record))
         });
-        let reads = self.cluster.hosts.storage.0.reads.iter();
+        let reads = self.cluster.hosts.storage.reads.iter();
         polled.chain(reads.filter_map(move |(&(subscriber, partition), read)| {
             let is_own = subscriber == Subscriber::Group(self.index);
             let record = read.next.filter(|record| is_own && self.processed_bytes(*record) > 0)?;
@@ -165,7 +165,7 @@ impl GroupStatus<'_> {
     /// The bytes that the group processes again, in addition to whole records.
     #[must_use]
     pub fn repeated_bytes(self) -> u64 {
-        self.results().repeated_bytes.0
+        self.results().repeated_bytes
     }
 
     /// Why the group does not keep up with a partition's records that have sizes.
@@ -176,7 +176,7 @@ impl GroupStatus<'_> {
 
     /// The read that is inside a record.
     pub(crate) fn read_of(self, record: RecordId) -> Option<Read> {
-        let mut reads = self.cluster.hosts.storage.0.reads.iter();
+        let mut reads = self.cluster.hosts.storage.reads.iter();
         let own = reads.find(|((subscriber, _), read)| {
             *subscriber == Subscriber::Group(self.index) && read.next == Some(record)
         });

@@ -14,7 +14,7 @@ use highwater_protocol::{BrokerId, PartitionId, RecordId};
 use crate::clock::RunTime;
 use crate::config::ClusterConfig;
 use crate::reads::{Read, ReadDemand};
-use crate::table::{Rare, SmallMap};
+use crate::table::SmallMap;
 use crate::wait_log::Subscriber;
 
 /// The highest write rate, in bytes per second.
@@ -96,19 +96,18 @@ pub struct Capacity {
     pub is_delay_chosen: bool,
     pub fast_forward: FastForward,
     /// Whether the consumers that run at the start have had the time to read the preloads, as in a user's running cluster.
-    pub has_read_preloads: Rare<bool>,
+    pub has_read_preloads: bool,
     /// Whether slow traffic in records has sizes too, so that limits apply to it and its time can be skipped.
-    pub sizes_all_traffic: Rare<bool>,
+    pub sizes_all_traffic: bool,
     /// Whether the script was too long for one run. Filling buffers are then skipped too. Other runs play them, because
     /// released links count those steps.
-    pub is_long_run: Rare<bool>,
+    pub is_long_run: bool,
 }
 
-impl Capacity {
-    pub(crate) fn topic(&self, config: &ClusterConfig, partition: PartitionId) -> TopicSizes {
-        config
-            .partition(partition)
-            .and_then(|(topic, _)| self.topics.get(&topic.name))
+impl ClusterConfig {
+    pub(crate) fn topic_sizes(&self, partition: PartitionId) -> TopicSizes {
+        self.partition(partition)
+            .and_then(|(topic, _)| self.capacity.topics.get(&topic.name))
             .copied()
             .unwrap_or_default()
     }
@@ -238,13 +237,13 @@ pub(crate) struct Storage {
     /// When something last happened that is not part of steady traffic.
     pub(crate) changed_at: Millis,
     /// The last workload of producers that can slow down, and the limits that follow from it.
-    pub(crate) write_limits: Rare<Option<Rc<WriteLimits>>>,
+    pub(crate) write_limits: Option<Rc<WriteLimits>>,
     /// Whether traffic with `acks=all` that does not name its producers has left a member of the ISR behind.
-    pub(crate) assumes_many_producers: Rare<bool>,
+    pub(crate) assumes_many_producers: bool,
     /// Whether such traffic, with any `acks`, has buffered more than one producer can.
-    pub(crate) assumes_large_buffers: Rare<bool>,
+    pub(crate) assumes_large_buffers: bool,
     /// Whether the producer has discarded its metadata after the assumed time.
-    pub(crate) assumes_rebootstrap: Rare<bool>,
+    pub(crate) assumes_rebootstrap: bool,
 }
 
 impl Storage {

@@ -17,7 +17,7 @@ use crate::event::{Fact, HighWatermarkCause};
 use crate::ids::{BatchId, EventId};
 use crate::ledger::{Append, Ledger, ProduceOutcome};
 use crate::metadata_loss::LostDisks;
-use crate::table::{Rare, SmallMap, SmallSet};
+use crate::table::{SmallMap, SmallSet};
 use crate::verdict::{Loss, LostBy, Verdict};
 use crate::wait_log::Subscriber;
 
@@ -33,15 +33,15 @@ pub(crate) struct Checks {
     /// Partitions whose logs are to be compared once everything has happened that belongs together, and why.
     due: SmallMap<PartitionId, EventId>,
     /// The newest record of each key that a consumer group has done.
-    newest_done: Rare<SmallMap<(usize, Rc<str>), RecordId>>,
+    newest_done: SmallMap<(usize, Rc<str>), RecordId>,
     /// Batches that were sent with `acks=0` and have not been appended, each with its destination.
-    pub(crate) unappended: Rare<SmallMap<BatchId, BrokerId>>,
+    pub(crate) unappended: SmallMap<BatchId, BrokerId>,
     /// The new leader's log end offset at each verdict that the high watermark went back.
-    pub(crate) log_ends: Rare<SmallMap<EventId, Offset>>,
+    pub(crate) log_ends: SmallMap<EventId, Offset>,
     /// How many records between that log end and the former high watermark had been deleted, if any had.
-    pub(crate) deleted_beyond_end: Rare<SmallMap<EventId, u32>>,
+    pub(crate) deleted_beyond_end: SmallMap<EventId, u32>,
     /// When each loss was found. Losses that a broker shows at the same time are one event.
-    pub(crate) loss_times: Rare<SmallMap<EventId, RunTime>>,
+    pub(crate) loss_times: SmallMap<EventId, RunTime>,
     /// The invariants that broke, with the event that showed it, oldest first.
     pub(crate) verdicts: Vec<(EventId, Verdict)>,
 }
@@ -104,10 +104,10 @@ impl Checks {
                 broken.push(Verdict::TransactionEndedEarly { transaction: ended.clone() });
             }
             Fact::ProduceSent { batch, to, .. } if view.ledger.batch(batch).acks == Acks::None => {
-                self.unappended.0.insert(batch, to);
+                self.unappended.insert(batch, to);
             }
             // With `acks=0` the acknowledgement comes first, so only the append shows that a replaced leader got the batch.
-            Fact::Appended { batch, .. } if self.unappended.0.remove(&batch).is_some() => {
+            Fact::Appended { batch, .. } if self.unappended.remove(&batch).is_some() => {
                 broken.extend(check_acked(batch, view));
             }
             Fact::Acked { batch } => broken.extend(check_acked(batch, view)),
@@ -215,8 +215,8 @@ impl Checks {
     ) -> Option<Verdict> {
         let record = view.acting_leader(partition)?.log.entry(offset)?.record;
         let key = &view.ledger.key_of(record)?.name;
-        let group = view.ledger.outside.0.group_of(member);
-        let newest = self.newest_done.0.get_or_insert_with((group, Rc::clone(key)), || record);
+        let group = view.ledger.outside.group_of(member);
+        let newest = self.newest_done.get_or_insert_with((group, Rc::clone(key)), || record);
         let later = std::mem::replace(newest, record.max(*newest));
         (record < later).then(|| Verdict::KeyOrderBroken { key: Rc::clone(key), record, later })
     }
@@ -230,8 +230,8 @@ impl Checks {
         view: Watched<'_>,
     ) -> Option<Verdict> {
         let leader = view.acting_leader(partition)?;
-        let group = Subscriber::Group(view.ledger.outside.0.group_of(member));
-        let finished = view.ledger.waits.0.get(&group)?.finished.iter();
+        let group = Subscriber::Group(view.ledger.outside.group_of(member));
+        let finished = view.ledger.waits.get(&group)?.finished.iter();
         let record = finished
             .rev()
             .find(|done| (done.partition, done.offset) == (partition, offset))?
@@ -255,12 +255,8 @@ impl Checks {
             .into_iter()
             .flat_map(|consumer| &consumer.read)
             .map(|(offset, entry)| (offset, entry.record));
-        let groups = view
-            .ledger
-            .waits
-            .0
-            .iter()
-            .filter(|(subscriber, _)| **subscriber != Subscriber::Consumer);
+        let groups =
+            view.ledger.waits.iter().filter(|(subscriber, _)| **subscriber != Subscriber::Consumer);
         let processed = groups
             .flat_map(|(_, waits)| &waits.finished)
             .filter(|done| done.partition == partition)
@@ -279,7 +275,7 @@ impl Checks {
 
     /// The request of an `acks=0` batch no longer exists, and no broker has appended the batch.
     pub(crate) fn request_dropped(&mut self, id: BatchId, view: Watched<'_>) -> Option<Verdict> {
-        let (to, batch) = (self.unappended.0.remove(&id)?, view.ledger.batch(id));
+        let (to, batch) = (self.unappended.remove(&id)?, view.ledger.batch(id));
         let first = view.replica(to, batch.partition).map_or(Offset::ZERO, |it| it.log.end());
         Some(Verdict::AckedRecordLost(Loss {
             batch: id,
@@ -349,7 +345,7 @@ fn check_tombstones(
     view: Watched<'_>,
 ) -> Option<Verdict> {
     let (ledger, log) = (view.ledger, &view.replica(broker, partition)?.log);
-    ledger.keys.0.iter().filter(|(_, key)| key.is_tombstone).find_map(|(id, deleted)| {
+    ledger.keys.iter().filter(|(_, key)| key.is_tombstone).find_map(|(id, deleted)| {
         let tombstone = Some(ledger.batch(*id))
             .filter(|it| it.partition == partition && it.committed_at.is_some())?;
         let at = tombstone.appends.last().map(|it| it.first).filter(|at| log.has_gap(*at))?;

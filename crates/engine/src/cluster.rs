@@ -69,7 +69,6 @@ use crate::ledger::Ledger;
 use crate::network::{InFlight, Network};
 use crate::pool::FetchBuffers;
 use crate::quorum::ControllerQuorum;
-use crate::table::Rare;
 use crate::transactions::TransactionCoordinator;
 use crate::turn::Turn;
 
@@ -96,7 +95,7 @@ pub struct Cluster {
     pub(crate) controller: ControllerNode,
     pub(crate) quorum: ControllerQuorum,
     pub(crate) producer: Producer,
-    pub(crate) transaction_coordinator: Rare<TransactionCoordinator>,
+    pub(crate) transaction_coordinator: TransactionCoordinator,
     pub(crate) reader: ConsumerClient,
     pub(crate) network: Network,
     pub(crate) agenda: Agenda,
@@ -113,11 +112,11 @@ pub struct Cluster {
     pub(crate) effects: Effects,
     pub(crate) buffers: FetchBuffers,
     /// The consumer group.
-    pub(crate) group: Rare<GroupNode>,
+    pub(crate) group: GroupNode,
     /// The brokers that are being retired.
-    pub(crate) retiring: Rare<BrokerSet>,
+    pub(crate) retiring: BrokerSet,
     /// See [`crate::pair::Clusters::omit_fetch_events`].
-    pub(crate) omits_fetch_events: Rare<bool>,
+    pub(crate) omits_fetch_events: bool,
 }
 
 /// Those who take turns beside the controller.
@@ -151,7 +150,7 @@ impl Cluster {
         let mut kind = StepKind::Other;
         let had_backlog = self.has_sizes() && self.may_wait_for_backlog();
         let is_update_due =
-            self.has_sizes() && self.hosts.storage.0.updated_at + transfers::UPDATE_INTERVAL <= at;
+            self.has_sizes() && self.hosts.storage.updated_at + transfers::UPDATE_INTERVAL <= at;
         if is_update_due {
             self.update_transfers(out);
         }
@@ -171,13 +170,13 @@ impl Cluster {
         if !self.unread.is_empty() {
             self.read_requests(out);
         }
-        if !self.checks.unappended.0.is_empty() {
+        if !self.checks.unappended.is_empty() {
             self.check_unappended(out);
         }
-        if !self.hosts.deployment.added.0.is_empty() {
+        if !self.config.added.is_empty() {
             self.create_offsets_topic(out);
         }
-        if !self.retiring.0.is_empty() {
+        if !self.retiring.is_empty() {
             self.continue_retirements(out);
             kind = StepKind::Other;
         }
@@ -187,7 +186,7 @@ impl Cluster {
         if !self.has_sizes() {
             return Some(kind);
         }
-        if self.hosts.storage.0.changed_at == at {
+        if self.hosts.storage.changed_at == at {
             self.update_transfers(out);
             kind = StepKind::Other;
         }
@@ -201,7 +200,7 @@ impl Cluster {
             self.step(out);
         }
         if self.metadata_loss().is_none() {
-            self.now = self.now.max(until.saturating_sub(self.ledger.clock.0.skipped()));
+            self.now = self.now.max(until.saturating_sub(self.ledger.clock.skipped()));
         }
     }
 
@@ -223,7 +222,7 @@ impl Cluster {
             brokers: &mut self.brokers,
             producer: &mut self.producer,
             reader: &mut self.reader,
-            members: &mut self.group.0.members,
+            members: &mut self.group.members,
         };
         (turn, nodes)
     }

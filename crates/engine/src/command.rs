@@ -1,6 +1,6 @@
 //! What a person or a scenario can ask of a cluster, and how it may be refused.
 //!
-//! A command is a wish. What came of it is said by events.
+//! A command is a request. What came of it is said by events.
 
 mod messages;
 mod producer;
@@ -134,7 +134,7 @@ impl Produce {
     }
 }
 
-/// A wish.
+/// A request to the cluster.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub enum Command {
     /// Write records.

@@ -1,18 +1,40 @@
-//! What a cluster is started with: brokers, topics, timings. Values only.
+//! What a cluster is started with: its release, nodes, topics, clients and timings.
 
-use std::hash::{Hash, Hasher};
+mod racks;
+mod settings;
+
+use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 
+use highwater_protocol::buffer::BufferSettings;
+use highwater_protocol::client_library::ClientLibrary;
 use highwater_protocol::compaction::CompactionLag;
-use highwater_protocol::control::{UncleanElection, session};
+use highwater_protocol::control::configs::DEFAULT_MIN_ISR;
+use highwater_protocol::control::election::AUTO_LEADER_REBALANCE;
+use highwater_protocol::control::{RackId, UncleanElection, session};
+use highwater_protocol::flush::FlushPolicy;
+use highwater_protocol::group::POLL_RECORDS_MAX;
+use highwater_protocol::internal_topics::{InternalTopic, Shortage};
 use highwater_protocol::lag::Millis;
+use highwater_protocol::log_config::LogConfig;
+use highwater_protocol::node_ids::NodeIds;
+use highwater_protocol::read::Isolation;
 use highwater_protocol::retention::Retention;
+use highwater_protocol::tiers::Tiering;
 use highwater_protocol::{BrokerId, BrokerList, BrokerSet, Generation, KafkaVersion, LeaderEpoch};
 
+use crate::application::GroupName;
+use crate::capacity::Capacity;
 use crate::group::GroupConfig;
-use crate::table::Rare;
+use crate::mirror::MirrorConfig;
+use crate::table::SmallMap;
 
 pub use highwater_protocol::PartitionId;
+#[doc(hidden)]
+pub use settings::{BrokerSettings, ProducerTimeouts};
+
+/// The most log directories of a broker.
+pub const LOG_DIRS_MAX: u8 = 4;
 
 /// A topic as it is configured.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
@@ -27,9 +49,9 @@ pub struct TopicConfig {
     /// `unclean.leader.election.enable`; `None` takes the generation's default.
     pub unclean: Option<UncleanElection>,
     /// What is deleted by itself; each record counts as one byte.
-    pub retention: Rare<Retention>,
+    pub retention: Retention,
     /// `min.compaction.lag.ms` and `max.compaction.lag.ms`.
-    pub compaction_lag: Rare<CompactionLag>,
+    pub compaction_lag: CompactionLag,
 }
 
 /// Records that are in every replica when the cluster starts, all committed and on disk.
@@ -108,7 +130,7 @@ impl Timings {
 }
 
 /// How many controllers there are.
-#[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
+#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug, Default)]
 pub enum Controllers {
     /// One, which never fails and commits what it writes at once.
     #[default]
@@ -141,16 +163,11 @@ impl Controllers {
     }
 }
 
-/// A cluster's digest has the quorum itself, and nothing where there is none.
-impl Hash for Controllers {
-    fn hash<H: Hasher>(&self, _: &mut H) {}
-}
-
 /// Everything a cluster is started with.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub struct ClusterConfig {
-    /// The rules in force.
-    pub generation: Generation,
+    /// The release, or a generation.
+    pub kafka: KafkaVersion,
     /// The brokers, ascending.
     pub brokers: Vec<BrokerId>,
     /// The topics.
@@ -166,10 +183,113 @@ pub struct ClusterConfig {
     /// How many controllers there are.
     pub controllers: Controllers,
     /// The consumer group, if there is one.
-    pub group: Rare<Option<GroupConfig>>,
+    pub group: Option<GroupConfig>,
+    /// The brokers' `node.id`.
+    pub node_ids: NodeIds,
+    /// `broker.rack` of the first broker and the first controller, the second ones, and so on. The list repeats.
+    pub racks: Vec<Rc<str>>,
+    /// `process.roles=broker,controller`: the first broker's process is also `c1`, the second `c2`, and so on.
+    pub is_combined: bool,
+    /// Whether the voters are fixed by `controller.quorum.voters`.
+    pub has_static_quorum: bool,
+    /// The number of `log.dirs` of each broker.
+    pub log_dirs: u8,
+    /// The cluster's `min.insync.replicas`.
+    pub min_insync_replicas: u8,
+    /// The topics that are created without a `min.insync.replicas` of their own.
+    pub inheriting_topics: BTreeSet<Rc<str>>,
+    /// `auto.leader.rebalance.enable`.
+    #[doc(hidden)]
+    pub auto_leader_rebalance: bool,
+    /// The brokers' other settings.
+    #[doc(hidden)]
+    pub broker_settings: BrokerSettings,
+    /// The racks of the controllers, where they are not those of the brokers. The list repeats.
+    #[doc(hidden)]
+    pub controller_racks: Vec<Rc<str>>,
+    /// What a message between two racks takes longer, each way.
+    #[doc(hidden)]
+    pub rack_delay: Millis,
+    /// The topics that make their brokers flush.
+    #[doc(hidden)]
+    pub flush_policies: BTreeMap<Rc<str>, FlushPolicy>,
+    /// The groups that set `max.poll.records`.
+    #[doc(hidden)]
+    pub max_poll_records: BTreeMap<GroupName, u32>,
+    /// The groups that set `isolation.level`.
+    #[doc(hidden)]
+    pub isolation_levels: SmallMap<GroupName, Isolation>,
+    /// The library whose defaults the producer starts with.
+    #[doc(hidden)]
+    pub client: Option<ClientLibrary>,
+    /// The producer's timeouts that are set, and so take the place of a library's defaults.
+    #[doc(hidden)]
+    pub producer_timeouts: ProducerTimeouts,
+    /// When the producer's `send()` blocks.
+    #[doc(hidden)]
+    pub producer_buffer: BufferSettings,
+    /// Sizes and speeds.
+    #[doc(hidden)]
+    pub capacity: Capacity,
+    /// Whether a topic may start without partitions, to be created during the run.
+    #[doc(hidden)]
+    pub creates_topics: bool,
+    /// The topics with settings for tiered storage.
+    #[doc(hidden)]
+    pub tiering: BTreeMap<Rc<str>, Tiering>,
+    /// The mirror that is deployed beside it. Only [`crate::pair`] reads it.
+    #[doc(hidden)]
+    pub mirror: Option<MirrorConfig>,
+    /// The brokers that were added during the run, with their racks.
+    #[doc(hidden)]
+    pub added: SmallMap<BrokerId, Option<RackId>>,
+}
+
+impl Default for ClusterConfig {
+    fn default() -> ClusterConfig {
+        ClusterConfig {
+            kafka: Generation::Elr.into(),
+            brokers: Vec::new(),
+            topics: Vec::new(),
+            preloads: Vec::new(),
+            timings: Timings::defaults(),
+            fetch_records_max: 1_000,
+            placement_seed: 0,
+            controllers: Controllers::One,
+            group: None,
+            node_ids: NodeIds::default(),
+            racks: Vec::new(),
+            is_combined: false,
+            has_static_quorum: false,
+            log_dirs: 1,
+            min_insync_replicas: DEFAULT_MIN_ISR as u8,
+            inheriting_topics: BTreeSet::new(),
+            auto_leader_rebalance: AUTO_LEADER_REBALANCE,
+            broker_settings: BrokerSettings::default(),
+            controller_racks: Default::default(),
+            rack_delay: Default::default(),
+            flush_policies: BTreeMap::new(),
+            max_poll_records: BTreeMap::new(),
+            isolation_levels: Default::default(),
+            client: None,
+            capacity: Default::default(),
+            creates_topics: Default::default(),
+            added: Default::default(),
+            tiering: Default::default(),
+            mirror: Default::default(),
+            producer_timeouts: ProducerTimeouts::default(),
+            producer_buffer: Default::default(),
+        }
+    }
 }
 
 impl ClusterConfig {
+    /// The version, unless it is a generation.
+    #[doc(hidden)]
+    pub fn named_release(&self) -> Option<KafkaVersion> {
+        Some(self.kafka).filter(|kafka| kafka.release().is_some())
+    }
+
     /// The topic and partition number of a partition.
     #[must_use]
     pub fn partition(&self, id: PartitionId) -> Option<(&TopicConfig, usize)> {
@@ -186,13 +306,13 @@ impl ClusterConfig {
     /// Whether a partition is Kafka's own: it has the offsets of the consumer group.
     #[must_use]
     pub fn is_internal(&self, id: PartitionId) -> bool {
-        self.group.0.is_some_and(|group| group.offsets == id)
+        self.group.is_some_and(|group| group.offsets == id)
     }
 
     /// Whether a partition has to be named where one is spoken of: there are others of the users' own, or it is none of those.
     #[must_use]
     pub fn must_name(&self, id: PartitionId) -> bool {
-        1 + usize::from(self.group.0.is_some()) < self.partition_count() || self.is_internal(id)
+        1 + usize::from(self.group.is_some()) < self.partition_count() || self.is_internal(id)
     }
 
     /// How many partitions there are or can be.
@@ -213,10 +333,87 @@ impl ClusterConfig {
     /// Whether an unclean election is allowed for a topic.
     #[must_use]
     pub fn unclean(&self, topic: &TopicConfig) -> UncleanElection {
-        topic.unclean.unwrap_or(if self.generation.unclean_election_default() {
+        topic.unclean.unwrap_or(if self.kafka.generation().unclean_election_default() {
             UncleanElection::Enabled
         } else {
             UncleanElection::Disabled
         })
+    }
+
+    /// Whether a topic that starts with this minimum inherits it. Any value but the cluster's is the topic's own.
+    #[must_use]
+    pub fn inherits_min_isr(&self, topic: &str, min_insync_replicas: u8) -> bool {
+        min_insync_replicas == self.min_insync_replicas && self.inheriting_topics.contains(topic)
+    }
+
+    /// Whether a topic has `remote.storage.enable`.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn has_tiered_topics(&self) -> bool {
+        self.tiering.values().any(|it| it.is_enabled)
+    }
+
+    /// The settings of a topic's logs, given the two parts that the topic holds itself.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn log_config(
+        &self,
+        topic: &str,
+        retention: Retention,
+        compaction_lag: CompactionLag,
+    ) -> LogConfig {
+        LogConfig {
+            retention,
+            compaction_lag,
+            sizes: self.capacity.topics.get(topic).copied().unwrap_or_default(),
+            tiering: self.tiering.get(topic).copied().unwrap_or_default(),
+            flush: self.flush_policies.get(topic).copied().unwrap_or_default(),
+        }
+    }
+
+    /// Stores the other parts of those settings. Defaults get no entry.
+    #[doc(hidden)]
+    pub fn set_log_config(&mut self, topic: &Rc<str>, config: &LogConfig) {
+        fn store<T: Default + PartialEq>(
+            map: &mut BTreeMap<Rc<str>, T>,
+            topic: &Rc<str>,
+            value: T,
+        ) {
+            if value != T::default() || map.contains_key(topic) {
+                map.insert(Rc::clone(topic), value);
+            }
+        }
+        store(&mut self.capacity.topics, topic, config.sizes);
+        store(&mut self.tiering, topic, config.tiering);
+        store(&mut self.flush_policies, topic, config.flush);
+    }
+
+    pub(crate) fn tiering_of(&self, partition: PartitionId) -> Option<Tiering> {
+        self.tiering.get(&self.partition(partition)?.0.name).copied().filter(|it| it.is_enabled)
+    }
+
+    /// `isolation.level` of a group.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn isolation_level(&self, group: &GroupName) -> Isolation {
+        self.isolation_levels.get(group).copied().unwrap_or(Isolation::ReadUncommitted)
+    }
+
+    /// `max.poll.records` of a group.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn poll_limit(&self, group: &GroupName) -> u32 {
+        self.max_poll_records.get(group).copied().unwrap_or(POLL_RECORDS_MAX)
+    }
+
+    /// Why `__consumer_offsets` can't be created on so many brokers.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn offsets_topic_shortage(&self, kafka: KafkaVersion, brokers: usize) -> Option<Shortage> {
+        let required = self
+            .broker_settings
+            .offsets_replication_factor
+            .filter(|_| kafka.offsets_topic_needs_replicas())?;
+        Shortage::of_brokers(InternalTopic::Offsets, brokers, required)
     }
 }

@@ -6,7 +6,6 @@ use highwater_protocol::read::Isolation;
 use highwater_protocol::{BrokerId, KafkaVersion, LeaderEpoch, Offset, PartitionId};
 
 use crate::ids::TransactionId;
-use crate::table::Rare;
 
 /// One end of a log.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
@@ -50,7 +49,7 @@ pub struct ConsumerRequest {
     /// What it asks.
     pub asks: Asks,
     /// Which consumer of the group asks; `None` for the one that has no group.
-    pub member: Rare<Option<u8>>,
+    pub member: Option<u8>,
 }
 
 /// What a consumer asks a leader.

@@ -10,7 +10,7 @@ use std::rc::Rc;
 use highwater_protocol::control::election::{
     PREFERRED_TASK_PERIOD, RequestedElection, UNCLEAN_TASK_PERIOD,
 };
-use highwater_protocol::control::heartbeat::{HeartbeatReply, HeartbeatWish};
+use highwater_protocol::control::heartbeat::{HeartbeatReply, WantedState};
 use highwater_protocol::control::random::MockRandom;
 use highwater_protocol::control::session;
 use highwater_protocol::control::topics::{CreatableTopic, CreatePartitions};
@@ -235,12 +235,12 @@ impl ControllerNode {
         request: BrokerHeartbeat,
         effects: &mut Effects,
     ) -> Option<HeartbeatReply> {
-        let BrokerHeartbeat { broker, wish, .. } = request;
+        let BrokerHeartbeat { broker, wanted, .. } = request;
         let was_fenced = self.is_fenced(broker);
         let ControllerResult { response, records } =
             self.controller.process_broker_heartbeat(request);
         let reply = response.ok()?;
-        if wish == HeartbeatWish::ShutDown && !self.is_stopping(broker) {
+        if wanted == WantedState::ShutDown && !self.is_stopping(broker) {
             effects.fact(Fact::ShutdownAccepted { broker });
         }
         if reply.should_shut_down {
@@ -329,10 +329,10 @@ impl ControllerNode {
         &mut self,
         config: &ClusterConfig,
         partition: PartitionId,
-        wish: Election,
+        wanted: Election,
         effects: &mut Effects,
     ) {
-        let requested = match wish {
+        let requested = match wanted {
             Election::Preferred => RequestedElection::Preferred,
             Election::Unclean => RequestedElection::Unclean,
         };

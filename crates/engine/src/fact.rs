@@ -11,15 +11,14 @@
 //! | `setting` | only for what sets one: its name in Kafka |
 //! | `category` | its [`Category`], by which playback, figures and narration treat it |
 //! | `weight` | how much it means to somebody who steps through a run |
-//! | `rule` | the [`Rule`] that decided, or `Rule::Nobodys` for a wish, an accident or a mere message |
+//! | `rule` | the [`Rule`] that decided, or `Rule::Nobodys` for a command, an accident or a mere message |
 //! | `because` | the earlier event that explains it: a search in `past`, which is [`Before`] it |
 //!
 //! Fields are at hand in `category`, `weight`, `rule` and `because`, as references. A field of a new type implements
 //! `Field`, beside the row or in `value.rs`.
 //!
 //! Each family hands its rows on to the next one, and the last hands them all to `facts!` below, which makes
-//! one enum of them. Names in a row are therefore those that this file knows. The digests of released runs cover
-//! the place of a fact among all, so a new row goes after the last one.
+//! one enum of them. Names in a row are therefore those that this file knows.
 
 #[macro_use]
 mod clients;
@@ -30,13 +29,11 @@ mod control;
 #[macro_use]
 mod brokers;
 #[macro_use]
-mod promises;
+mod losses;
 #[macro_use]
 mod quorum;
 #[macro_use]
 mod group;
-#[macro_use]
-mod voters;
 #[macro_use]
 mod producer;
 #[macro_use]
@@ -46,23 +43,11 @@ mod applications;
 #[macro_use]
 mod limits;
 #[macro_use]
-mod restored;
-#[macro_use]
 mod capacity;
 #[macro_use]
 mod tiers;
 #[macro_use]
 mod mirror;
-#[macro_use]
-mod backpressure;
-#[macro_use]
-mod controller_disks;
-#[macro_use]
-mod features;
-#[macro_use]
-mod saturation;
-#[macro_use]
-mod blocking;
 mod category;
 mod history;
 mod rule;
@@ -226,8 +211,7 @@ macro_rules! facts {
     };
 }
 
-// The digests of released runs depend on this order, so a new fact goes last.
-clients!(replication control brokers promises quorum group voters producer hosts applications limits restored capacity tiers mirror backpressure controller_disks features saturation blocking facts;);
+clients!(replication control brokers losses quorum group producer hosts applications limits capacity tiers mirror facts;);
 
 impl Fact {
     /// Whether its ids are those of controllers, which the brokers' `node.id` don't apply to.

@@ -12,7 +12,7 @@ use highwater_protocol::{KafkaVersion, LeaderEpoch, Offset, PartitionId, RecordI
 use crate::consumer::LogEdge;
 use crate::ids::BatchId;
 use crate::processing::Processing;
-use crate::table::{Rare, SmallMap};
+use crate::table::SmallMap;
 
 /// The most consumers of all groups together.
 pub const CONSUMERS_MAX: u8 = 8;
@@ -50,7 +50,7 @@ pub struct GroupConfig {
     /// How many of its consumers run from the start.
     pub consumers: u8,
     /// `group.protocol`
-    pub protocol: Rare<GroupProtocol>,
+    pub protocol: GroupProtocol,
     /// `partition.assignment.strategy`
     pub assignor: Assignor,
     /// Whether they have a `group.instance.id`.
@@ -58,7 +58,7 @@ pub struct GroupConfig {
     /// `auto.offset.reset`
     pub reset: LogEdge,
     /// Whether it is `none` instead: nobody chooses where to go on.
-    pub never_resets: Rare<bool>,
+    pub never_resets: bool,
     /// `session.timeout.ms`
     pub session_timeout: Millis,
     /// `max.poll.interval.ms`
@@ -74,7 +74,7 @@ pub struct GroupConfig {
     /// How many records can wait for a worker beside the thread that polls; `None` if that thread does the work itself.
     pub queue: Option<u32>,
     /// The record that nobody can do the work on, if there is one.
-    pub poison: Rare<Poison>,
+    pub poison: Poison,
 }
 
 impl GroupConfig {
@@ -85,11 +85,11 @@ impl GroupConfig {
             topic,
             offsets,
             consumers: 0,
-            protocol: Rare(GroupProtocol::Classic),
+            protocol: GroupProtocol::Classic,
             assignor: Assignor::default(),
             is_static: false,
             reset: LogEdge::Latest,
-            never_resets: Rare(false),
+            never_resets: false,
             session_timeout: 45_000,
             max_poll_interval: 300_000,
             commit: CommitTime::default(),
@@ -97,7 +97,7 @@ impl GroupConfig {
             first: None,
             workers: 1,
             queue: None,
-            poison: Rare(Poison::default()),
+            poison: Poison::default(),
         }
     }
 
@@ -114,7 +114,7 @@ impl GroupConfig {
 
     /// Whether it has the newer protocol: it asks for it, and the brokers know it.
     pub(crate) fn has_shares(&self, kafka: KafkaVersion) -> bool {
-        self.protocol.0 == GroupProtocol::Consumer && kafka.has_group_shares()
+        self.protocol == GroupProtocol::Consumer && kafka.has_group_shares()
     }
 
     /// Whether its consumers say so when they go. Static ones only do with the newer protocol, and keep their partitions for a

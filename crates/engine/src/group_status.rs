@@ -28,7 +28,7 @@ pub struct GroupStatus<'a> {
 impl Cluster {
     /// The groups, in the order in which they were added.
     pub fn groups(&self) -> impl Iterator<Item = GroupStatus<'_>> {
-        (0..self.group.0.groups.len()).map(|index| self.group_at(index))
+        (0..self.group.groups.len()).map(|index| self.group_at(index))
     }
 
     /// The group of this name.
@@ -44,7 +44,7 @@ impl Cluster {
     /// The consumers of all groups, running or not.
     #[must_use]
     pub fn members(&self) -> &[GroupConsumer] {
-        &self.group.0.members
+        &self.group.members
     }
 
     /// What the coordinator knows of the first group.
@@ -56,7 +56,7 @@ impl Cluster {
 
     /// The partitions that the first group reads.
     pub fn group_partitions(&self) -> impl Iterator<Item = PartitionId> + use<> {
-        self.config.group.0.map(|group| self.topic_partitions(group.topic)).into_iter().flatten()
+        self.config.group.map(|group| self.topic_partitions(group.topic)).into_iter().flatten()
     }
 
     /// The existing partitions of the topic that has this partition.
@@ -93,7 +93,7 @@ impl Cluster {
         let records = entries.iter().rev().filter(|entry| self.ledger.is_data(entry.record));
         let times = records.map(|entry| self.ledger.written_at(entry.record));
         // Preloaded records were not written during the run.
-        let since = self.ledger.clock.0.run_time(self.now.saturating_sub(RATE_WINDOW));
+        let since = self.ledger.clock.run_time(self.now.saturating_sub(RATE_WINDOW));
         per_second(self.now, times.take_while(|at| *at > since).count())
     }
 }
@@ -108,13 +108,13 @@ impl<'a> GroupStatus<'a> {
     /// Its name.
     #[must_use]
     pub fn name(self) -> &'a GroupName {
-        &self.cluster.group.0.groups[self.index].name
+        &self.cluster.group.groups[self.index].name
     }
 
     /// The settings of its consumers, as far as the release supports them.
     #[must_use]
     pub fn config(self) -> &'a GroupConfig {
-        &self.cluster.group.0.groups[self.index].config
+        &self.cluster.group.groups[self.index].config
     }
 
     /// The settings of its application.
@@ -126,13 +126,13 @@ impl<'a> GroupStatus<'a> {
     /// What its coordinator knows.
     #[must_use]
     pub fn state(self) -> &'a ConsumerGroup {
-        &self.cluster.group.0.groups[self.index].group
+        &self.cluster.group.groups[self.index].group
     }
 
     /// The results of its work.
     #[must_use]
     pub fn results(self) -> &'a Processing {
-        &self.cluster.ledger.outside.0.groups[self.index]
+        &self.cluster.ledger.outside.groups[self.index]
     }
 
     /// Its consumers, running or not.
@@ -156,7 +156,7 @@ impl<'a> GroupStatus<'a> {
         partition: PartitionId,
     ) -> Option<(Offset, Option<LeaderEpoch>)> {
         let (batch, offset) = self.commit_record(partition)?;
-        let outside = &self.cluster.ledger.outside.0;
+        let outside = &self.cluster.ledger.outside;
         let idle = outside.idle_positions.get(&(batch, partition)).copied();
         Some(idle.unwrap_or((offset, outside.commit_epochs.get(&batch).copied())))
     }
@@ -164,7 +164,7 @@ impl<'a> GroupStatus<'a> {
     /// Its last commit in `__consumer_offsets`, unless that has expired.
     pub(crate) fn commit_record(self, partition: PartitionId) -> Option<(BatchId, Offset)> {
         let log = &self.cluster.acting_leader(self.config().offsets)?.log;
-        let outside = &self.cluster.ledger.outside.0;
+        let outside = &self.cluster.ledger.outside;
         let last = log.range(log.start(), log.high_watermark()).iter().rev().find_map(|entry| {
             let (batch, _) = self.cluster.ledger.batch_of(entry.record)?;
             let commit = outside.commits.get(&batch)?;
@@ -176,7 +176,7 @@ impl<'a> GroupStatus<'a> {
             (outside.group_of(commit.by) == self.index).then_some((batch, offset))
         });
         last.filter(|(batch, _)| {
-            !self.cluster.group.0.groups[self.index].has_expired(partition, *batch)
+            !self.cluster.group.groups[self.index].has_expired(partition, *batch)
         })
     }
 
@@ -236,7 +236,7 @@ impl<'a> GroupStatus<'a> {
     /// How often it applied a record's effect.
     #[must_use]
     pub fn times_done(self, record: RecordId) -> u32 {
-        self.results().times_done(self.cluster.ledger.outside.0.event_of(record))
+        self.results().times_done(self.cluster.ledger.outside.event_of(record))
     }
 
     /// The bytes of a record that retention deleted before the group processed them.
@@ -244,9 +244,9 @@ impl<'a> GroupStatus<'a> {
     #[must_use]
     pub fn missed_bytes(self, record: RecordId) -> u64 {
         if self.has_applied(record) {
-            self.results().missed_bytes.0.get(&(record, 1)).copied().unwrap_or(0)
+            self.results().missed_bytes.get(&(record, 1)).copied().unwrap_or(0)
         } else {
-            let deleted = self.cluster.ledger.sizes.0.deleted(record);
+            let deleted = self.cluster.ledger.sizes.deleted(record);
             let missed = self.read_of(record).map_or(0, |read| read.missed);
             deleted.saturating_sub(self.processed_bytes(record)).max(missed)
         }
@@ -256,7 +256,7 @@ impl<'a> GroupStatus<'a> {
     #[doc(hidden)]
     #[must_use]
     pub fn missed_when_repeated(self, record: RecordId) -> u64 {
-        self.results().missed_bytes.0.get(&(record, 2)).copied().unwrap_or(0)
+        self.results().missed_bytes.get(&(record, 2)).copied().unwrap_or(0)
     }
 
     /// Whether a record has had its effect, through processing or through a snapshot.
@@ -301,7 +301,7 @@ impl<'a> GroupStatus<'a> {
     }
 
     fn isolation(self) -> Isolation {
-        self.cluster.deployment().isolation_level(self.name())
+        self.cluster.config().isolation_level(self.name())
     }
 
     /// The offset up to which the group may read a log.

@@ -1,7 +1,5 @@
 //! The machines that brokers run on: the state of their disks, and their replication quotas.
 
-use std::rc::Rc;
-
 use highwater_protocol::backpressure::append_limit;
 use highwater_protocol::bandwidth::Share;
 use highwater_protocol::control::RackId;
@@ -13,9 +11,8 @@ use highwater_protocol::{BrokerId, PartitionId};
 
 use crate::capacity::{Limit, LimitValue, LogBytes, Storage, Usage};
 use crate::config::ClusterConfig;
-use crate::deployment::Deployment;
 use crate::remote_storage::RemoteStorage;
-use crate::table::{Rare, SmallMap, SmallSet};
+use crate::table::{SmallMap, SmallSet};
 
 /// Something that is done to a broker's machine.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
@@ -77,7 +74,10 @@ pub enum DiskFault {
 /// The machines of a cluster.
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
 pub struct Hosts {
-    pub(crate) deployment: Rc<Deployment>,
+    /// The number of `log.dirs` of each broker.
+    pub(crate) log_dirs: u8,
+    /// The limits of a broker for which no command has set one.
+    pub(crate) initial_limits: SmallMap<Limit, u64>,
     pub(crate) faults: SmallMap<(BrokerId, Dir), DiskFault>,
     /// The directories that a running process has stopped using.
     pub(crate) offline: SmallSet<(BrokerId, Dir)>,
@@ -91,8 +91,8 @@ pub struct Hosts {
     pub(crate) new_disks: SmallMap<BrokerId, u32>,
     /// The `client.rack` in the fetches of the consumer without a group.
     pub(crate) client_rack: Option<RackId>,
-    pub(crate) storage: Rare<Storage>,
-    pub(crate) remote: Rare<RemoteStorage>,
+    pub(crate) storage: Storage,
+    pub(crate) remote: RemoteStorage,
 }
 
 impl Hosts {
@@ -131,12 +131,12 @@ impl Hosts {
     }
 
     pub(crate) fn online_dirs(&self, broker: BrokerId) -> impl Iterator<Item = Dir> {
-        (1..=self.deployment.log_dirs).filter(move |dir| !self.offline.contains(&(broker, *dir)))
+        (1..=self.log_dirs).filter(move |dir| !self.offline.contains(&(broker, *dir)))
     }
 
     /// Gives a replica a directory, unless it has one.
     pub(crate) fn place(&mut self, broker: BrokerId, partition: PartitionId) {
-        if self.deployment.log_dirs == 1 || self.dirs.contains_key(&(broker, partition)) {
+        if self.log_dirs == 1 || self.dirs.contains_key(&(broker, partition)) {
             return;
         }
         let replicas = |dir| {
@@ -153,15 +153,9 @@ impl Hosts {
     /// A limit of a broker.
     #[must_use]
     pub fn limit(&self, broker: BrokerId, limit: Limit) -> Option<LimitValue> {
-        let initial = || {
-            self.deployment
-                .capacity
-                .0
-                .limits
-                .get(&limit)
-                .map(|&bytes| LimitValue { bytes, topic: None })
-        };
-        self.storage.0.limits.get(&(broker, limit)).copied().unwrap_or_else(initial)
+        let initial =
+            || self.initial_limits.get(&limit).map(|&bytes| LimitValue { bytes, topic: None });
+        self.storage.limits.get(&(broker, limit)).copied().unwrap_or_else(initial)
     }
 
     /// The most that a broker can append, if its network or its disk has a speed.
@@ -184,20 +178,20 @@ impl Hosts {
     /// The size of a replica's segments.
     #[must_use]
     pub fn log_size(&self, broker: BrokerId, partition: PartitionId) -> u64 {
-        self.storage.0.log(broker, partition).stored
+        self.storage.log(broker, partition).stored
     }
 
     /// What the files in all log directories of a broker take.
     #[must_use]
     pub fn disk_used(&self, broker: BrokerId) -> u64 {
-        (1..=self.deployment.log_dirs).map(|dir| self.dir_used(broker, dir)).sum()
+        (1..=self.log_dirs).map(|dir| self.dir_used(broker, dir)).sum()
     }
 
     /// The same for one of them.
     #[must_use]
     pub fn dir_used(&self, broker: BrokerId, dir: Dir) -> u64 {
         let deleted =
-            self.storage.0.deleted.iter().filter(|it| it.dir == (broker, dir)).map(|it| it.bytes);
+            self.storage.deleted.iter().filter(|it| it.dir == (broker, dir)).map(|it| it.bytes);
         self.logs_in(broker, dir).map(|(_, log)| log.stored).chain(deleted).sum()
     }
 
@@ -205,36 +199,35 @@ impl Hosts {
     #[must_use]
     pub fn percent_full(&self, broker: BrokerId) -> Option<u8> {
         let size = self.limit(broker, Limit::DiskSize)?.bytes;
-        let fullest = (1..=self.deployment.log_dirs).map(|dir| self.dir_used(broker, dir)).max()?;
+        let fullest = (1..=self.log_dirs).map(|dir| self.dir_used(broker, dir)).max()?;
         Some((fullest.min(size) * 100 / size.max(1)) as u8)
     }
 
     /// What the run has used so far.
     #[must_use]
     pub fn usage(&self) -> Usage {
-        self.storage.0.usage
+        self.storage.usage
     }
 
     /// Whether a partition's retention works on bytes. Compaction and limits in records work on entries.
     pub(crate) fn retains_bytes(&self, config: &ClusterConfig, partition: PartitionId) -> bool {
         let Some((topic, _)) = config.partition(partition) else { return false };
-        let counted = topic.retention.0;
-        let tiering = self.deployment.tiering_of(config, partition);
+        let counted = topic.retention;
+        let tiering = config.tiering_of(partition);
         counted.size.or(counted.segment).or(tiering.and_then(|it| it.local_records)).is_none()
             && !counted.policy.compacts()
     }
 
     /// How much a partition keeps, with the default of `retention.ms`. `__consumer_offsets` has no such limit.
     pub(crate) fn retention(config: &ClusterConfig, partition: PartitionId) -> Retention {
-        let own =
-            config.partition(partition).map(|(topic, _)| topic.retention.0).unwrap_or_default();
+        let own = config.partition(partition).map(|(topic, _)| topic.retention).unwrap_or_default();
         let default = (!config.is_internal(partition)).then_some(DEFAULT_TIME);
         Retention { time: own.time.or(default), ..own }
     }
 
     /// `segment.ms`
     pub(crate) fn roll_time(&self, config: &ClusterConfig, partition: PartitionId) -> Millis {
-        self.deployment.capacity.0.topic(config, partition).roll_time()
+        config.topic_sizes(partition).roll_time()
     }
 
     pub(crate) fn logs_in(
@@ -242,7 +235,7 @@ impl Hosts {
         broker: BrokerId,
         dir: Dir,
     ) -> impl Iterator<Item = (PartitionId, &LogBytes)> {
-        let logs = self.storage.0.logs.iter();
+        let logs = self.storage.logs.iter();
         logs.filter(move |((id, partition), _)| {
             *id == broker && self.dir_of(broker, *partition) == dir
         })

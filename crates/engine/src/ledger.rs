@@ -23,7 +23,7 @@ use crate::config::PartitionId;
 use crate::group::{OffsetCommit, Outside};
 use crate::ids::EventId;
 use crate::sizes::Sizes;
-use crate::table::{Rare, SmallMap};
+use crate::table::SmallMap;
 use crate::transactions::{TransactionLog, TransactionPart};
 use crate::wait_log::{Subscriber, WaitLog};
 
@@ -145,23 +145,23 @@ pub struct Ledger {
     /// What replicas lost, oldest first.
     pub removals: Vec<Removal>,
     /// What became of a consumer group's work.
-    pub outside: Rare<Outside>,
+    pub outside: Outside,
     /// The keys of records, by batch.
-    pub(crate) keys: Rare<SmallMap<BatchId, RecordKey>>,
+    pub(crate) keys: SmallMap<BatchId, RecordKey>,
     /// When the application passed the first and the last record of a batch to `send`.
-    pub(crate) send_times: Rare<SmallMap<BatchId, (Millis, Millis)>>,
+    pub(crate) send_times: SmallMap<BatchId, (Millis, Millis)>,
     /// When whole logs were deleted, by a new disk or a reassignment.
-    pub(crate) deleted_logs: Rare<Vec<(BrokerId, PartitionId, Millis)>>,
+    pub(crate) deleted_logs: Vec<(BrokerId, PartitionId, Millis)>,
     /// The records that retention, compaction or an operator deleted from any replica, each with the offset that it had.
-    deleted_records: Rare<BTreeSet<(RecordId, Offset)>>,
-    pub(crate) sizes: Rare<Sizes>,
+    deleted_records: BTreeSet<(RecordId, Offset)>,
+    pub(crate) sizes: Sizes,
     /// Of the traffic that was started so far.
-    traffic_unit: Rare<TrafficUnit>,
-    pub(crate) clock: Rare<Clock>,
-    pub(crate) external: Rare<ExternalWrites>,
-    pub(crate) waits: Rare<SmallMap<Subscriber, WaitLog>>,
+    traffic_unit: TrafficUnit,
+    pub(crate) clock: Clock,
+    pub(crate) external: ExternalWrites,
+    pub(crate) waits: SmallMap<Subscriber, WaitLog>,
     /// When the application first sent a record that an outbox has sent again, or that a mirror has copied.
-    pub(crate) first_send_times: Rare<SmallMap<RecordId, Millis>>,
+    pub(crate) first_send_times: SmallMap<RecordId, Millis>,
 }
 
 impl Ledger {
@@ -187,7 +187,7 @@ impl Ledger {
     #[inline]
     #[must_use]
     pub fn commit_count(&self) -> u32 {
-        self.outside.0.commits.len() as u32
+        self.outside.commits.len() as u32
     }
 
     /// How many of the records count against [`RECORDS_MAX`].
@@ -216,7 +216,7 @@ impl Ledger {
     #[doc(hidden)]
     #[must_use]
     pub fn was_log_deleted(&self, broker: BrokerId, batch: &Batch) -> bool {
-        self.deleted_logs.0.iter().any(|(id, partition, at)| {
+        self.deleted_logs.iter().any(|(id, partition, at)| {
             (*id, *partition) == (broker, batch.partition)
                 && batch.appended_at().is_some_and(|appended| appended <= *at)
         })
@@ -226,7 +226,7 @@ impl Ledger {
     #[doc(hidden)]
     #[must_use]
     pub fn has_deleted_log(&self, broker: BrokerId, partition: PartitionId) -> bool {
-        self.deleted_logs.0.iter().any(|it| (it.0, it.1) == (broker, partition))
+        self.deleted_logs.iter().any(|it| (it.0, it.1) == (broker, partition))
     }
 
     /// The batch of this name, or `None`.
@@ -258,13 +258,13 @@ impl Ledger {
     /// When a leader wrote a record: its timestamp with `message.timestamp.type=LogAppendTime`.
     pub(crate) fn written_at(&self, record: RecordId) -> RunTime {
         let append = self.batch_of(record).and_then(|(id, _)| self.batch(id).appends.last());
-        append.map_or(RunTime::START, |append| self.clock.0.run_time(append.at))
+        append.map_or(RunTime::START, |append| self.clock.run_time(append.at))
     }
 
     /// A record's key, if it has one.
     #[must_use]
     pub fn key_of(&self, record: RecordId) -> Option<&RecordKey> {
-        self.keys.0.get(&self.batch_of(record)?.0)
+        self.keys.get(&self.batch_of(record)?.0)
     }
 
     /// What a copy lost at an offset, and by which removal. Of several records the one that had been promised is
@@ -315,7 +315,7 @@ impl Ledger {
             .find(|it| self.by_name(it).is_none())
             .unwrap_or_else(|| format!("{plain}'{}", self.records));
         let batch = self.open(name.into(), 1, to, Acks::All);
-        self.outside.0.commits.insert(batch, commit);
+        self.outside.commits.insert(batch, commit);
         Some(batch)
     }
 
@@ -323,7 +323,7 @@ impl Ledger {
     #[must_use]
     pub fn commit_in(&self, record: RecordId) -> Option<&OffsetCommit> {
         let (batch, _) = self.batch_of(record)?;
-        self.outside.0.commits.get(&batch)
+        self.outside.commits.get(&batch)
     }
 
     /// Who wrote a batch.
@@ -331,7 +331,7 @@ impl Ledger {
         if let Some(coordinator) = self.transactions.marker_sender(batch) {
             return Node::Broker(coordinator);
         }
-        let commit = self.outside.0.commits.get(&batch);
+        let commit = self.outside.commits.get(&batch);
         commit.map_or(Node::Producer, |commit| Node::Member(commit.by))
     }
 

@@ -10,7 +10,7 @@
 //!
 //! ```
 //! use highwater_engine::command::Produce;
-//! use highwater_engine::config::{Controllers, Timings, TopicConfig};
+//! use highwater_engine::config::{Timings, TopicConfig};
 //! use highwater_engine::{Cluster, ClusterConfig, Command, Node, PartitionId, Stop};
 //! use highwater_protocol::produce::Acks;
 //! use highwater_protocol::{BrokerId, Generation, Offset};
@@ -25,15 +25,10 @@
 //!     compaction_lag: Default::default(),
 //! };
 //! let config = ClusterConfig {
-//!     generation: Generation::Strict,
+//!     kafka: Generation::Strict.into(),
 //!     brokers: vec![leader, follower],
 //!     topics: vec![orders],
-//!     preloads: Vec::new(),
-//!     timings: Timings::defaults(),
-//!     fetch_records_max: 1_000,
-//!     placement_seed: 0,
-//!     controllers: Controllers::One,
-//!     group: Default::default(),
+//!     ..ClusterConfig::default()
 //! };
 //!
 //! for (acks, lost) in [(Acks::Leader, 1), (Acks::All, 0)] {
@@ -76,7 +71,6 @@ pub mod config;
 pub mod consumer;
 mod controller;
 pub mod counters;
-pub mod deployment;
 pub mod digest;
 mod effects;
 pub mod event;

@@ -23,7 +23,7 @@ impl Cluster {
                 let (LostBy::NeverHad(broker) | LostBy::Removal(broker, _)) = loss.by;
                 let is_appended = self.ledger().batch(loss.batch).acked_append.is_some();
                 let kind = (broker, is_appended, self.config().is_internal(loss.partition));
-                let found_at = self.checks.loss_times.0.get(event);
+                let found_at = self.checks.loss_times.get(event);
                 if let Some(&(group, earlier)) = latest_losses.get(&(kind, loss.partition))
                     && self.continues_loss(earlier, loss)
                 {

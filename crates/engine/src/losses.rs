@@ -39,14 +39,14 @@ impl Cluster {
     #[doc(hidden)]
     #[must_use]
     pub fn log_end_at_verdict(&self, event: EventId) -> Option<Offset> {
-        self.checks.log_ends.0.get(&event).copied()
+        self.checks.log_ends.get(&event).copied()
     }
 
     /// How many records between [`Cluster::log_end_at_verdict`] and the former high watermark had been deleted on purpose.
     #[doc(hidden)]
     #[must_use]
     pub fn deleted_before_verdict(&self, event: EventId) -> u32 {
-        self.checks.deleted_beyond_end.0.get(&event).copied().unwrap_or(0)
+        self.checks.deleted_beyond_end.get(&event).copied().unwrap_or(0)
     }
 
     /// Whether a verdict has found a batch's record at this index lost.
@@ -106,7 +106,7 @@ impl Cluster {
         for log in self.deciding_logs(partition) {
             let mut is_seen = vec![false; self.ledger().record_count() as usize];
             for entry in log.entries().iter().filter(|entry| entry.record != RecordId::GAP) {
-                let event = self.ledger.outside.0.event_of(entry.record);
+                let event = self.ledger.outside.event_of(entry.record);
                 if std::mem::replace(&mut is_seen[event.0 as usize], true)
                     && self.ledger.is_data(event)
                 {
@@ -133,7 +133,7 @@ impl Cluster {
                     .map(|(id, _)| self.ledger.batch(id))
                 && batch.is_traffic()
             {
-                let changes = self.producer.replaced_at.0.partition_point(|first| *first <= record);
+                let changes = self.producer.replaced_at.partition_point(|first| *first <= record);
                 let newest =
                     newest.entry((changes, batch.acks, batch.numbered.is_some())).or_insert(record);
                 count += u32::from(record < *newest);

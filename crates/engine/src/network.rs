@@ -1,7 +1,6 @@
 //! The network: messages under way, links that are cut, and who takes connections. It decides nothing.
 
 use highwater_protocol::tiers::FollowerStart;
-use std::hash::{Hash, Hasher};
 use std::rc::Rc;
 
 use highwater_protocol::control::RegisterBroker;
@@ -20,7 +19,7 @@ use crate::consumer::{ConsumerAnswer, ConsumerRequest};
 use crate::ids::{BatchId, EventId};
 use crate::image::{KnownLeader, MetadataImage};
 use crate::ledger::Append;
-use crate::table::{Queue, Rare, SmallMap, SmallSet};
+use crate::table::{Queue, SmallMap, SmallSet};
 
 pub use crate::ids::MessageId;
 
@@ -180,15 +179,6 @@ pub enum Message {
     },
 }
 
-/// Brokers that find no active controller, whatever their own link to it. It follows from the quorum's state, so a digest
-/// does without.
-#[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
-pub(crate) struct Headless(pub(crate) BrokerSet);
-
-impl Hash for Headless {
-    fn hash<H: Hasher>(&self, _: &mut H) {}
-}
-
 /// What a cut link holds back: packets that are sent again until they arrive, or the connection is closed. Of all links
 /// only the producer's are like that; on the others a connection breaks at once.
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
@@ -211,10 +201,11 @@ pub(crate) struct Network {
     pub(crate) informed: BrokerSet,
     /// Brokers whose connections are open and silent.
     pub(crate) frozen: BrokerSet,
-    pub(crate) headless: Headless,
-    pub(crate) held_back: Rare<Stalled>,
+    /// The brokers that find no active controller, whatever their own link to it.
+    pub(crate) headless: BrokerSet,
+    pub(crate) held_back: Stalled,
     /// When a follower's request to a leader times out, if it is slow enough for that.
-    pub(crate) request_deadlines: Rare<SmallMap<(BrokerId, BrokerId), Millis>>,
+    pub(crate) request_deadlines: SmallMap<(BrokerId, BrokerId), Millis>,
 }
 
 /// Whether packets between two nodes wait for a cut link to be mended.
@@ -225,14 +216,14 @@ pub(crate) fn waits_for_link(a: Node, b: Node) -> bool {
 impl Network {
     #[inline]
     pub(crate) fn is_cut(&self, a: Node, b: Node) -> bool {
-        let is_whole = self.cut_links.is_empty() && self.headless.0.is_empty();
+        let is_whole = self.cut_links.is_empty() && self.headless.is_empty();
         !is_whole && self.has_cut_between(a, b)
     }
 
     fn has_cut_between(&self, a: Node, b: Node) -> bool {
         let ends = (a.min(b), a.max(b));
         self.cut_links.contains(&ends)
-            || matches!(ends, (Node::Broker(id), Node::Controller) if self.headless.0.contains(id))
+            || matches!(ends, (Node::Broker(id), Node::Controller) if self.headless.contains(id))
     }
 
     /// Whether a broker would take a connection.
@@ -273,29 +264,29 @@ impl Network {
 
     /// The messages that are in flight or held back.
     pub(crate) fn undelivered(&self) -> impl Iterator<Item = &InFlight> {
-        self.in_flight.values().chain(&self.held_back.0.messages)
+        self.in_flight.values().chain(&self.held_back.messages)
     }
 
     /// Keeps a message until its link is mended.
     pub(crate) fn hold_back(&mut self, message: InFlight) {
-        self.held_back.0.messages.push(message);
+        self.held_back.messages.push(message);
     }
 
     /// Keeps what is under way between two nodes.
     pub(crate) fn hold_back_between(&mut self, a: Node, b: Node) {
         let held = self.in_flight.values().filter(|message| message.is_between(a, b));
-        self.held_back.0.messages.extend(held.cloned());
+        self.held_back.messages.extend(held.cloned());
     }
 
     /// A process has ended behind a silent link to the producer.
     pub(crate) fn note_end(&mut self, broker: BrokerId) {
         self.take_held_back(broker);
-        self.held_back.0.ended = self.held_back.0.ended.with(broker);
+        self.held_back.ended = self.held_back.ended.with(broker);
     }
 
     /// Takes out what was held back between the producer and a broker, and says whether its process has ended since.
     pub(crate) fn take_held_back(&mut self, broker: BrokerId) -> (Vec<InFlight>, bool) {
-        let held = &mut self.held_back.0;
+        let held = &mut self.held_back;
         let has_ended = held.ended.contains(broker);
         held.ended = held.ended.without(broker);
         let is_its = |message: &InFlight| message.is_between(Node::Broker(broker), Node::Producer);

@@ -67,7 +67,7 @@ impl Clusters {
     /// outcome depends on them, but the digest of the events does.
     pub fn omit_fetch_events(&mut self) {
         if self.mirror.is_none() && !self.has_sizes() {
-            Rc::make_mut(&mut self.source).omits_fetch_events.0 = true;
+            Rc::make_mut(&mut self.source).omits_fetch_events = true;
         }
     }
 
@@ -116,7 +116,7 @@ impl Clusters {
     #[must_use]
     pub fn next_at(&self) -> Option<Millis> {
         let Some(pair) = self.pair() else { return self.source.next_at() };
-        let maker = pair.maker.next_at.map(|at| at + self.source.ledger.clock.0.skipped());
+        let maker = pair.maker.next_at.map(|at| at + self.source.ledger.clock.skipped());
         [pair.source.next_at(), pair.target.next_at(), maker]
             .into_iter()
             .flatten()
@@ -227,11 +227,11 @@ impl Clusters {
         }
         reports.extend(self.pair().into_iter().flat_map(Pair::steady_times));
         let (activity, time) = reports.into_iter().min_by_key(|(_, time)| time.length())?;
-        let clock = &self.source.ledger.clock.0;
+        let clock = &self.source.ledger.clock;
         // Anything can be unsteady for a while after a statement. That is the script's cost.
         let is_transient = clock.last_skip().is_some_and(|at| self.source.now < at + SETTLING_MAX)
             && self.sites().iter().any(|site| {
-                self.source.now < self.get(*site).hosts.storage.0.changed_at + SETTLING_MAX
+                self.source.now < self.get(*site).hosts.storage.changed_at + SETTLING_MAX
             });
         (time.length() < LONG_SKIP && !is_transient).then_some(activity)
     }
@@ -284,7 +284,7 @@ impl Clusters {
 
 impl PairTurn<'_> {
     fn step(&mut self, at: Millis) -> StepKind {
-        let now = at - self.source.ledger.clock.0.skipped();
+        let now = at - self.source.ledger.clock.skipped();
         (self.source.now, self.target.now) = (now, now);
         let known = self.out.each_ref().map(Vec::len);
         let kind = if self.source.next_at() == Some(at) {
@@ -301,7 +301,7 @@ impl PairTurn<'_> {
             || source.iter().any(|event| changes_readable_range(&event.fact))
             || self.maker.next_at.is_some_and(|due| due <= now)
             || self.source.has_sizes() && self.maker.rates_due <= now
-            || !self.target.ledger.external.0.responses.is_empty();
+            || !self.target.ledger.external.responses.is_empty();
         if let Some(kind) = kind.filter(|_| !has_work) {
             return kind;
         }

@@ -6,7 +6,7 @@ use std::rc::Rc;
 use highwater_protocol::lag::Millis;
 use highwater_protocol::{Offset, PartitionId, RecordId};
 
-use crate::table::{Rare, SmallMap, SmallSet};
+use crate::table::{SmallMap, SmallSet};
 
 /// The period over which rates are measured.
 pub const RATE_WINDOW: Millis = 5_000;
@@ -38,11 +38,11 @@ pub enum Handover {
 pub struct Processing {
     pub(crate) done: SmallMap<RecordId, u32>,
     /// What retention had deleted of a record with a size before it was processed for the first time, the second, and so on.
-    pub(crate) missed_bytes: Rare<SmallMap<(RecordId, u32), u64>>,
+    pub(crate) missed_bytes: SmallMap<(RecordId, u32), u64>,
     /// The bytes that were processed of a record with a size before the group moved elsewhere.
-    pub(crate) processed_parts: Rare<SmallMap<RecordId, u64>>,
+    pub(crate) processed_parts: SmallMap<RecordId, u64>,
     /// The bytes from the middle of such records that are processed again.
-    pub(crate) repeated_bytes: Rare<u64>,
+    pub(crate) repeated_bytes: u64,
     /// Where the group began to read.
     pub(crate) began: SmallMap<PartitionId, Offset>,
     /// Records in the dead letter queue.

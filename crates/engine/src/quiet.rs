@@ -26,7 +26,7 @@ impl Cluster {
     #[must_use]
     pub fn records_are_quiet(&self) -> bool {
         if self.has_unnoticed_disk_fault()
-            || self.retiring.0.iter().any(|id| self.next_retirement_step(id).is_some())
+            || self.retiring.iter().any(|id| self.next_retirement_step(id).is_some())
         {
             return false;
         }
@@ -34,8 +34,8 @@ impl Cluster {
             return self.is_steady();
         }
         self.producer.pending.is_empty()
-            && self.traffic().buffers.0.is_empty()
-            && self.transaction_coordinator.0.is_idle()
+            && self.traffic().buffers.is_empty()
+            && self.transaction_coordinator.is_idle()
             && self.brokers.iter().all(|broker| {
                 let waits = matches!(broker.process, Process::Starting | Process::ShuttingDown);
                 (!waits || self.is_frozen()) && !broker.starts_again

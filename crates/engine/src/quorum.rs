@@ -4,7 +4,6 @@
 //! what it would say of that, is a `Decision`, which happens once it is committed. Who votes for whom and what is committed
 //! is decided in `highwater_protocol::quorum`; who is told what, and when, in `cluster::quorum`.
 
-use std::hash::{Hash, Hasher};
 use std::mem::Discriminant;
 use std::rc::Rc;
 
@@ -54,8 +53,8 @@ pub(crate) struct Decision {
     pub(crate) effects: Vec<Effect>,
 }
 
-/// The controllers, if there are several. With one, nothing of this is there, in a digest either.
-#[derive(Clone, PartialEq, Eq, Debug, Default)]
+/// The controllers, if there are several.
+#[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
 pub(crate) struct ControllerQuorum {
     /// The last fetch of the metadata log by nodes that have stopped fetching.
     pub(crate) last_fetches: SmallMap<Node, Millis>,
@@ -72,22 +71,6 @@ pub(crate) struct ControllerQuorum {
     pub(crate) lost_disks: Option<LostDisks>,
     /// Whether the active controller was asked something in this turn.
     pub(crate) is_asked: bool,
-}
-
-impl Hash for ControllerQuorum {
-    fn hash<H: Hasher>(&self, state: &mut H) {
-        if !self.voters.is_empty() {
-            (
-                &self.voters,
-                &self.active,
-                &self.decisions,
-                self.epoch,
-                &self.committed,
-                &self.lost_disks,
-            )
-                .hash(state);
-        }
-    }
 }
 
 impl ControllerQuorum {

@@ -54,7 +54,7 @@ impl Cluster {
                 None => committed.filter(|record| self.ledger.is_data(*record)).collect(),
             });
         }
-        let event = |record| self.ledger.outside.0.event_of(record);
+        let event = |record| self.ledger.outside.event_of(record);
         let held: BTreeSet<RecordId> =
             log.entries().iter().map(|entry| event(entry.record)).insert_all();
         let duplicated = self.duplicated_records(id);

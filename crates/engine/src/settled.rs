@@ -85,7 +85,7 @@ impl Cluster {
                 .all(|id| recovers(id) || !self.will_run(*id, partition) || self.is_active(*id));
         };
         let copies = |id: &BrokerId| {
-            self.hosts.storage.0.transfer(*id, partition).is_some_and(|it| it.flow.is_behind)
+            self.hosts.storage.transfer(*id, partition).is_some_and(|it| it.flow.is_behind)
         };
         self.failover_is_done(partition)
             && (self.kafka.equal_end_is_caught_up()
@@ -106,7 +106,7 @@ impl Cluster {
         leader: &Broker,
         id: BrokerId,
     ) -> bool {
-        let is_written = self.hosts.storage.0.appends.contains_key(&(leader.id, partition));
+        let is_written = self.hosts.storage.appends.contains_key(&(leader.id, partition));
         (!is_written || self.holds_records(partition))
             && self.will_run(id, partition)
             && !self.awaits_remote_storage(id, partition)

@@ -26,13 +26,12 @@ use crate::command::Node;
 use crate::config::{ClusterConfig, PartitionId, TopicConfig};
 use crate::controller::ControllerNode;
 use crate::counters::BrokerCounters;
-use crate::deployment::Deployment;
 use crate::effects::{ControllerTimer, Effects, Timer};
 use crate::host::Hosts;
 use crate::ledger::{Append, Ledger, ProduceOutcome, RECORDS_MAX};
 use crate::network::Network;
 use crate::quorum::ControllerQuorum;
-use crate::table::{Rare, SmallMap, SmallSet};
+use crate::table::{SmallMap, SmallSet};
 
 /// Why a cluster can't be started so.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -71,25 +70,16 @@ impl Cluster {
     /// # Errors
     /// A [`ConfigError`] that says what does not fit.
     pub fn start(config: ClusterConfig) -> Result<Cluster, ConfigError> {
-        Cluster::deploy(config, Rc::default())
-    }
-
-    /// The same with racks, combined nodes or several log directories.
-    ///
-    /// # Errors
-    /// As [`Cluster::start`].
-    pub fn deploy(
-        config: ClusterConfig,
-        deployment: Rc<Deployment>,
-    ) -> Result<Cluster, ConfigError> {
-        validate(&config, deployment.creates_topics.0)?;
-        let kafka = deployment.kafka.unwrap_or(config.generation.into());
-        let controller = first_controller(&config, &deployment, kafka);
+        validate(&config, config.creates_topics)?;
+        let kafka = config.kafka;
+        let controller = first_controller(&config, kafka);
         let image = Rc::clone(controller.image());
         let brokers = config.brokers.iter().map(|id| first_broker(*id, &image)).collect();
         let controller = ControllerNode::new(controller, config.placement_seed);
-        let producer = Producer::new(ClientMetadata::of(&image), deployment.client);
+        let producer = Producer::new(ClientMetadata::of(&image), config.client);
         let everybody = config.brokers.iter().copied().collect();
+        let initial_limits = config.capacity.limits.clone();
+        let hosts = Hosts { log_dirs: config.log_dirs, initial_limits, ..Hosts::default() };
         let mut cluster = Cluster {
             config: Rc::new(config),
             kafka,
@@ -102,7 +92,7 @@ impl Cluster {
             reader: ConsumerClient::default(),
             network: Network { listening: everybody, informed: everybody, ..Network::default() },
             agenda: Agenda::new(),
-            hosts: Hosts { deployment, ..Hosts::default() },
+            hosts,
             backlog: Default::default(),
             unread: Vec::new(),
             recoveries: Default::default(),
@@ -112,8 +102,8 @@ impl Cluster {
             effects: Effects::default(),
             buffers: Default::default(),
             group: Default::default(),
-            retiring: Rare::default(),
-            omits_fetch_events: Rare::default(),
+            retiring: Default::default(),
+            omits_fetch_events: Default::default(),
         };
         cluster.fill_logs();
         cluster.take_roles(&image);
@@ -136,13 +126,13 @@ impl Cluster {
             let batch = self.ledger.open(preload.name.clone(), preload.count, id, Acks::All);
             let first = self.ledger.batch(batch).first;
             let replicas = self.registration(id).map(|r| r.replicas.clone()).unwrap_or_default();
-            if let Some(&bytes) = self.deployment().capacity.0.preloads.get(&preload.name) {
-                let period = self.deployment().capacity.0.preload_periods.get(&preload.name);
+            if let Some(&bytes) = self.config().capacity.preloads.get(&preload.name) {
+                let period = self.config().capacity.preload_periods.get(&preload.name);
                 let oldest = RunTime::START - period.copied().unwrap_or(0);
-                self.ledger.sizes.0.push(first, preload.count, bytes, oldest..RunTime::START);
-                self.hosts.storage.0.has_old_records |= oldest < RunTime::START;
+                self.ledger.sizes.push(first, preload.count, bytes, oldest..RunTime::START);
+                self.hosts.storage.has_old_records |= oldest < RunTime::START;
                 for broker in &replicas {
-                    self.hosts.storage.0.log_mut(*broker, id).stored += bytes;
+                    self.hosts.storage.log_mut(*broker, id).stored += bytes;
                 }
             }
             let mut append = None;
@@ -220,7 +210,7 @@ impl Cluster {
             self.effects
                 .timer(UNCLEAN_TASK_PERIOD, Timer::Controller(ControllerTimer::UncleanTask));
         }
-        let rebalances = self.deployment().auto_leader_rebalance && self.kafka.has_preferred_task();
+        let rebalances = self.config().auto_leader_rebalance && self.kafka.has_preferred_task();
         if let Some(period) = preferred_task_period(rebalances) {
             self.effects.timer(period, Timer::Controller(ControllerTimer::PreferredTask));
         }
@@ -276,15 +266,11 @@ fn validate(config: &ClusterConfig, creates_topics: bool) -> Result<(), ConfigEr
 }
 
 /// A controller with everybody registered and every partition created, as many records long.
-fn first_controller(
-    config: &ClusterConfig,
-    deployment: &Deployment,
-    kafka: KafkaVersion,
-) -> Controller {
+fn first_controller(config: &ClusterConfig, kafka: KafkaVersion) -> Controller {
     let topic = |topic: &TopicConfig| TopicImage {
         slots: topic.assignments.len() as u16,
         min_insync_replicas: Some(topic.min_insync_replicas)
-            .filter(|min| !deployment.inherits_min_isr(&topic.name, *min)),
+            .filter(|min| !config.inherits_min_isr(&topic.name, *min)),
         unclean: topic.unclean.unwrap_or(if kafka.unclean_election_default() {
             UncleanElection::Enabled
         } else {
@@ -295,19 +281,18 @@ fn first_controller(
     let image = MetadataImage {
         topics: config.topics.iter().map(topic).collect(),
         partitions: vec![nothing; config.partition_count()],
-        cluster_min_insync_replicas: Some(deployment.min_insync_replicas),
+        cluster_min_insync_replicas: Some(config.min_insync_replicas),
         ..MetadataImage::default()
     };
     let mut controller = Controller::of_version(kafka, Rc::new(image));
     for (index, id) in config.brokers.iter().enumerate() {
         let epoch = BrokerEpoch(index as u32 + 1);
-        let rack = deployment.rack_of_broker(&config.brokers, *id);
+        let rack = config.rack_of_broker(*id);
         let registration = BrokerRegistration { rack, ..BrokerRegistration::active(*id, epoch) };
         controller.apply(&MetadataRecord::RegisterBroker(registration));
     }
     let assignments = config.topics.iter().flat_map(|topic| &topic.assignments);
-    let lacks_offsets_topic =
-        deployment.offsets_topic_shortage(kafka, config.brokers.len()).is_some();
+    let lacks_offsets_topic = config.offsets_topic_shortage(kafka, config.brokers.len()).is_some();
     for (partition, replicas) in (0..).map(PartitionId).zip(assignments) {
         if lacks_offsets_topic && config.is_internal(partition) {
             continue;
@@ -343,7 +328,7 @@ pub(crate) fn first_broker(id: BrokerId, image: &Rc<MetadataImage>) -> Broker {
         counters: BrokerCounters::default(),
         disk: Disk {
             high_watermarks: SmallMap::new(),
-            cleaned: Rare::default(),
+            cleaned: Default::default(),
             log_dir: LogDir::Unmarked,
         },
         slow: 0,

@@ -5,19 +5,6 @@
 //! cloned and hashed faster. Iteration is always in ascending order of keys.
 
 use std::collections::VecDeque;
-use std::hash::{Hash, Hasher};
-
-/// A part of a state that most runs do without. A digest has it only where it is not as it is by default.
-#[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
-pub struct Rare<T>(pub T);
-
-impl<T: Hash + Default + PartialEq> Hash for Rare<T> {
-    fn hash<H: Hasher>(&self, state: &mut H) {
-        if self.0 != T::default() {
-            self.0.hash(state);
-        }
-    }
-}
 
 /// A map with few entries, in ascending order of keys.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]

@@ -195,7 +195,7 @@ impl Cluster {
     fn oldest_delivery(&self) -> Option<(&'static str, (Millis, Millis))> {
         let (batch, pending) = self.producer.pending.iter().next()?;
         let (setting, limit) = if self.producer.is_blocked(*batch) {
-            ("max.block.ms", self.deployment().producer_buffer.0.max_block())
+            ("max.block.ms", self.config().producer_buffer.max_block())
         } else {
             ("delivery.timeout.ms", self.delivery_timeout_of(*batch)?)
         };

@@ -16,7 +16,7 @@ use crate::ids::BatchId;
 use crate::send_buffer::SendBuffer;
 #[doc(hidden)]
 pub use crate::shortfall::{Block, BlockCause, Shortfall};
-use crate::table::{Rare, SmallMap, SmallSet};
+use crate::table::{SmallMap, SmallSet};
 #[doc(hidden)]
 pub use blocking::BufferUse;
 pub(crate) use source::{Conditions, Congestion, PartitionQueue, Source};
@@ -170,18 +170,18 @@ pub struct TrafficState {
     /// Whether it ended because the run has no room for more records.
     pub is_full: bool,
     /// How many records the application wrote elsewhere before. Names continue after them.
-    pub(crate) earlier: Rare<u32>,
+    pub(crate) earlier: u32,
     /// A partition has a buffer from when its producers slow down until they have caught up.
-    pub(crate) buffers: Rare<SmallMap<PartitionId, SendBuffer>>,
-    pub(crate) shortfall: Rare<Shortfall>,
+    pub(crate) buffers: SmallMap<PartitionId, SendBuffer>,
+    pub(crate) shortfall: Shortfall,
     /// The bytes without keys that went to partitions that took no writes, and what equal shares would have been.
-    pub(crate) stalled_shares: Rare<(u64, u64)>,
+    pub(crate) stalled_shares: (u64, u64),
     /// Until when the network or the disk of each leader is busy with the batches that it was sent.
-    pub(crate) busy_until: Rare<SmallMap<BrokerId, Millis>>,
+    pub(crate) busy_until: SmallMap<BrokerId, Millis>,
     /// The last of those batches in each partition.
-    pub(crate) last_reserved: Rare<SmallMap<PartitionId, (BrokerId, BatchId)>>,
+    pub(crate) last_reserved: SmallMap<PartitionId, (BrokerId, BatchId)>,
     /// The partitions whose next batch waits for its leader.
-    pub(crate) awaiting_leader: Rare<SmallSet<PartitionId>>,
+    pub(crate) awaiting_leader: SmallSet<PartitionId>,
 }
 
 impl TrafficState {
@@ -209,7 +209,7 @@ impl TrafficState {
     #[doc(hidden)]
     #[must_use]
     pub fn has_avoided_partition(&self) -> bool {
-        let (actual, equal) = self.stalled_shares.0;
+        let (actual, equal) = self.stalled_shares;
         2 * actual < equal
     }
 
@@ -234,7 +234,7 @@ impl TrafficState {
     #[doc(hidden)]
     #[must_use]
     pub fn buffered_bytes(&self) -> u64 {
-        let held = self.buffers.0.values().map(SendBuffer::bytes);
+        let held = self.buffers.values().map(SendBuffer::bytes);
         self.open_batches.values().map(|batch| batch.bytes).chain(held).sum()
     }
 
@@ -243,16 +243,16 @@ impl TrafficState {
     #[must_use]
     pub fn shortfall(&self) -> Shortfall {
         const BRIEF_MS: Millis = 5_000;
-        let Shortfall { time, expired, never_sent, timed_out, .. } = self.shortfall.0;
+        let Shortfall { time, expired, never_sent, timed_out, .. } = self.shortfall;
         let is_absorbed = time <= BRIEF_MS
             && expired + never_sent + timed_out == 0
             && self.slowdowns().next().is_none();
-        if is_absorbed { Shortfall::default() } else { self.shortfall.0 }
+        if is_absorbed { Shortfall::default() } else { self.shortfall }
     }
 
     #[doc(hidden)]
     pub fn slowdowns(&self) -> impl Iterator<Item = Slowdown> {
-        self.buffers.0.iter().filter_map(|(&partition, buffer)| {
+        self.buffers.iter().filter_map(|(&partition, buffer)| {
             let slowest = buffer.slowest.filter(|_| buffer.is_slowed())?;
             Some(Slowdown {
                 partition,
@@ -268,13 +268,13 @@ impl TrafficState {
 
     /// Whether every write to a partition waits in the buffer until it is too late for an ack.
     pub(crate) fn is_expiring(&self, partition: PartitionId) -> bool {
-        self.buffers.0.get(&partition).is_some_and(SendBuffer::expires_every_write)
+        self.buffers.get(&partition).is_some_and(SendBuffer::expires_every_write)
     }
 
     /// The bytes per second that the applications want to write, and by how many of them slow replicas hold them back.
     pub(crate) fn offered_and_missing_rate(&self) -> (u64, u64) {
         let limit = |partition| {
-            let buffer = self.buffers.0.get(&partition).filter(|buffer| buffer.is_slowed())?;
+            let buffer = self.buffers.get(&partition).filter(|buffer| buffer.is_slowed())?;
             Some(buffer.rates.sent)
         };
         let (mut offered, mut missing) = (0, 0);
@@ -292,7 +292,7 @@ impl TrafficState {
     /// The traffic with sizes, at the rates at which the producers send it.
     #[doc(hidden)]
     pub fn loads(&self) -> impl Iterator<Item = Load> {
-        let buffered = self.buffers.0.iter().map(|(&partition, buffer)| Load {
+        let buffered = self.buffers.iter().map(|(&partition, buffer)| Load {
             partition,
             acks: buffer.acks,
             rate: buffer.send_rate(),
@@ -302,7 +302,7 @@ impl TrafficState {
             producers: buffer.producers,
         });
         self.offered_loads()
-            .filter(|load| !self.buffers.0.contains_key(&load.partition))
+            .filter(|load| !self.buffers.contains_key(&load.partition))
             .map(|load| Load { rate: load.accepted, ..load })
             .chain(buffered)
     }

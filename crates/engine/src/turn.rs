@@ -44,7 +44,7 @@ pub(crate) fn wall_clock(now: Millis) -> Millis {
 impl Turn<'_> {
     /// The time of the run, which the age of records is measured in.
     pub(crate) fn run_time(&self) -> RunTime {
-        self.ledger.clock.0.present(self.now)
+        self.ledger.clock.present(self.now)
     }
 
     pub(crate) fn kafka(&self) -> KafkaVersion {

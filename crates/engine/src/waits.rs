@@ -112,7 +112,7 @@ impl GroupStatus<'_> {
         for task in tasks.filter(|task| self.has_to_process(task.record)) {
             let age = wait(task.partition, task.record);
             let so_far = match task.wait {
-                None if let Some(before) = task.part.0.and_then(|part| part.before) => cluster
+                None if let Some(before) = task.part.and_then(|part| part.before) => cluster
                     .ledger
                     .wait_so_far(subscriber, task.partition, task.record, before, cluster.now),
                 None => age,
@@ -190,7 +190,7 @@ impl Cluster {
         partition: PartitionId,
         record: RecordId,
     ) -> Millis {
-        let read = self.hosts.storage.0.reads.get(&(subscriber, partition));
+        let read = self.hosts.storage.reads.get(&(subscriber, partition));
         let before = ReadBefore {
             bytes: read.map_or(0, |read| read.progress(record)),
             longest_wait: read.map_or(0, |read| read.longest_wait),
@@ -202,11 +202,11 @@ impl Cluster {
     /// By how many records a subscriber's backlog changes in a minute, if it does not keep up with records that have sizes.
     /// A partition that falls behind counts even if others catch up.
     fn change_at_read_rates(&self, subscriber: Subscriber) -> Option<i64> {
-        let reads = self.hosts.storage.0.reads.iter();
+        let reads = self.hosts.storage.reads.iter();
         let behind =
             reads.filter(|((other, _), read)| *other == subscriber && read.limit.is_some());
         let changes = behind.map(|(_, read)| {
-            let record_bytes = self.ledger.sizes.0.record_bytes(read.next).cast_signed();
+            let record_bytes = self.ledger.sizes.record_bytes(read.next).cast_signed();
             60 * (read.write_rate.cast_signed() - read.rate.cast_signed()) / record_bytes
         });
         let growth: i64 = changes.clone().map(|change| change.max(0)).sum();
@@ -214,7 +214,7 @@ impl Cluster {
     }
 
     fn finished_records(&self, subscriber: Subscriber) -> &[FinishedRecord] {
-        self.ledger.waits.0.get(&subscriber).map_or(&[], |log| &log.finished)
+        self.ledger.waits.get(&subscriber).map_or(&[], |log| &log.finished)
     }
 
     fn longest_log(&self, partition: PartitionId) -> Option<&ReplicaLog> {

@@ -58,7 +58,8 @@ fn words(steps: &[&str]) -> Vec<String> {
 /// The second partition of a topic: the first one has enough replicas for both.
 #[test]
 fn with_elr_two_moves_and_a_stop_in_order_lose_an_acknowledged_record() {
-    let found = least(Generation::Elr, Forbidden::AckedRecordLost, FaultLimits::NONE, operations(3));
+    let found =
+        least(Generation::Elr, Forbidden::AckedRecordLost, FaultLimits::NONE, operations(3));
     let steps = words(&["write", "reassign 0", "reassign 1", "clean-stop 0"]);
     assert_eq!(found, Some((0, 3, steps)));
 }
@@ -90,7 +91,11 @@ fn without_elr_none_of_it_happens() {
     let never = |question, faults, operations| {
         assert_eq!(least(Generation::Strict, question, faults, operations), None, "{question:?}");
     };
-    never(Forbidden::AckedRecordLost, FaultLimits::NONE, operations(3).with(Disturbance::CLEAN_STOP, 1));
+    never(
+        Forbidden::AckedRecordLost,
+        FaultLimits::NONE,
+        operations(3).with(Disturbance::CLEAN_STOP, 1),
+    );
     never(Forbidden::Unrecoverable, one_crash(), operations(1));
     let outage = FaultLimits::of_any_kind(4).with(Disturbance::REASSIGNMENT, 0);
     never(

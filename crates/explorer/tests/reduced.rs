@@ -3,16 +3,15 @@
 use std::num::NonZeroUsize;
 
 use highwater_explorer::kafka::{Guard, Kafka, Step, World};
-use highwater_explorer::search::{Budget, Model, Progress, hash_bytes};
+use highwater_explorer::search::{Budget, Model, Progress};
 use highwater_explorer::session::{KafkaRequest, KafkaSearch, SearchAnswer, SearchRequest, Stage};
 
 /// A seeded random number generator.
-struct Random(u64);
+struct Random(fastrand::Rng);
 
 impl Random {
     fn below(&mut self, bound: usize) -> usize {
-        self.0 = hash_bytes(&self.0.to_le_bytes());
-        (self.0 >> 32) as usize % bound
+        self.0.usize(..bound)
     }
 
     fn pick<T: Copy>(&mut self, values: &[T]) -> T {
@@ -69,7 +68,7 @@ fn the_reduced_search_has_the_answer_of_the_unreduced_search() {
     let (seeds, states) = (300, 40_000);
     let (mut violated, mut exhausted, mut smaller) = (0, 0, 0);
     for seed in 0..seeds {
-        let mut random = Random(seed);
+        let mut random = Random(fastrand::Rng::with_seed(seed));
         let (rf, records) = random.pick(&[(2, 1), (2, 2), (2, 3), (3, 1), (3, 2), (4, 1), (5, 1)]);
         let mut request = random.request(rf, records);
         request.budget.states = states;
@@ -84,7 +83,8 @@ fn the_reduced_search_has_the_answer_of_the_unreduced_search() {
         match (&answer, &expected) {
             // Symmetry reduction can find another counterexample of the same size.
             (SearchAnswer::Violated(a), SearchAnswer::Violated(b)) if 4 <= rf => {
-                let [a, b] = [a, b].map(|found| (found.faults, found.operations, found.steps.len()));
+                let [a, b] =
+                    [a, b].map(|found| (found.faults, found.operations, found.steps.len()));
                 assert_eq!(a, b, "{request:?}");
             }
             _ => assert_eq!(answer, expected, "{request:?}"),
@@ -122,7 +122,7 @@ fn a_state_and_its_reduced_form_have_the_same_successors() {
     let seeds = 4_000;
     let mut compared = 0;
     for seed in 0..seeds {
-        let mut random = Random(seed);
+        let mut random = Random(fastrand::Rng::with_seed(seed));
         let (rf, records) = (2 + random.below(4), 1 + random.below(4));
         let KafkaRequest { settings, question, budget } = random.request(rf, records);
         let full = Kafka::within(settings, question, &budget).unwrap();

@@ -113,13 +113,12 @@ fn a_fetch_that_completes_a_reassignment_has_the_same_effect_in_the_engine() {
     }
 }
 
-/// A generator of test data: a linear congruence is enough.
-struct Dice(u64);
+/// A seeded generator of test data.
+struct Dice(fastrand::Rng);
 
 impl Dice {
     fn below(&mut self, bound: usize) -> usize {
-        self.0 = self.0.wrapping_mul(6_364_136_223_846_793_005).wrapping_add(1_442_695_040_888_963);
-        (self.0 >> 33) as usize % bound
+        self.0.usize(..bound)
     }
 
     fn settings(&mut self, generation: Generation) -> Settings {
@@ -210,7 +209,7 @@ fn play_random_schedules(operator: Operator) {
     let (mut taken, mut undecided) = (0, 0);
     for generation in Generation::ALL {
         for seed in 0..walks {
-            let mut dice = Dice(seed);
+            let mut dice = Dice(fastrand::Rng::with_seed(seed));
             let settings = dice.settings(generation);
             let mut kafka = Kafka::new(settings, Forbidden::AckedRecordLost).expect("small enough");
             if operator == Operator::Here {

@@ -4,7 +4,6 @@
 //!
 //! Nothing here adds or removes a line, so errors can name the line of the original.
 
-mod encoding;
 mod markup;
 mod noise;
 pub mod prefix;
@@ -14,13 +13,31 @@ pub mod wrapped;
 
 use std::borrow::Cow;
 
-pub use encoding::{DecodeError, decode, decode_lossy};
 pub use markup::{has_only_colours, strip_markup};
 pub use noise::{is_fence, is_level, is_log, is_noise, is_prompt};
 pub use prefix::unquote;
 
 /// The largest paste or plan.
 pub const MAX_BYTES: usize = 128 << 20;
+
+/// A file's text, from UTF-8 or from what its byte order mark names. An invalid byte becomes U+FFFD, because a prompt or a
+/// comment can be in any code page. The caller must refuse a value that it uses and that has U+FFFD.
+///
+/// The modules call neither this nor [`stream::read_chunks`], which would add the tables of every legacy encoding to them.
+/// The browser decodes their files.
+#[must_use]
+pub fn decode(bytes: &[u8]) -> String {
+    normalize(&encoding_rs::UTF_8.decode(bytes).0).into_owned()
+}
+
+/// The text with `\n` line endings, and without a byte order mark.
+#[must_use]
+pub fn normalize(text: &str) -> Cow<'_, str> {
+    if !text.starts_with('\u{feff}') && !text.contains('\r') {
+        return text.into();
+    }
+    text.trim_start_matches('\u{feff}').replace("\r\n", "\n").replace('\r', "\n").into()
+}
 
 /// The text with `\n` line endings and plain spaces, and without colour codes and invisible characters.
 #[must_use]
@@ -36,7 +53,7 @@ pub fn cleaned(text: &str) -> Cow<'_, str> {
         return text.into();
     }
     let mut cleaned = String::with_capacity(text.len());
-    for line in encoding::normalize(text.into()).split_inclusive('\n') {
+    for line in normalize(text).split_inclusive('\n') {
         if is_plain(line) {
             cleaned.push_str(line);
         } else {
@@ -87,9 +104,8 @@ mod tests {
     }
 
     #[test]
-    fn only_the_lossy_decoder_accepts_a_legacy_encoding() {
-        assert_eq!(decode_lossy(b"a\r\n\xc7>"), "a\n\u{fffd}>");
-        assert_eq!(decode(b"a\r\n\xc7>").map_err(|error| (error.line, error.column)), Err((2, 1)));
-        assert_eq!(decode_lossy(b"\xfe\xff\0a\0"), "a\u{fffd}");
+    fn an_invalid_byte_is_replaced() {
+        assert_eq!(decode(b"a\r\n\xc7>"), "a\n\u{fffd}>");
+        assert_eq!(decode(b"\xfe\xff\0a\0"), "a\u{fffd}");
     }
 }

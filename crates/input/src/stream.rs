@@ -1,23 +1,30 @@
 //! Decodes a file a few lines at a time, so that a large log need not be in memory.
 
+use std::io::{BufRead, BufReader, Read};
+use std::ops::ControlFlow;
 use std::panic::RefUnwindSafe;
 use std::{fmt, io};
 
-use crate::encoding::{decode_lossy_as, utf16_unit};
+use encoding_rs_io::DecodeReaderBytesBuilder;
 
-/// How much is read at once. It is even, so that no UTF-16 code unit is split.
+use crate::normalize;
+
+/// The least size of a chunk but the last.
 pub const BLOCK_BYTES: usize = 256 << 10;
 
-/// Bytes that can be read several times.
+/// Takes a chunk of whole lines that end with `\n`, and says whether it wants more.
+pub type Visit<'a> = &'a mut dyn FnMut(&str) -> ControlFlow<()>;
+
+/// A file that can be read several times.
 pub trait Source: fmt::Debug + Sync + RefUnwindSafe {
     /// The number of bytes, which must not change.
     fn size(&self) -> usize;
 
-    /// Fills a buffer with the bytes from an offset on. It does not extend past `size`.
+    /// Passes the text to `visit`.
     ///
     /// # Errors
     /// The bytes can't be read, or no longer exist.
-    fn read_at(&self, offset: usize, buffer: &mut [u8]) -> io::Result<()>;
+    fn for_each_chunk(&self, visit: Visit<'_>) -> io::Result<()>;
 }
 
 impl Source for Vec<u8> {
@@ -25,41 +32,30 @@ impl Source for Vec<u8> {
         self.len()
     }
 
-    fn read_at(&self, offset: usize, buffer: &mut [u8]) -> io::Result<()> {
-        buffer.copy_from_slice(&self[offset..][..buffer.len()]);
-        Ok(())
+    fn for_each_chunk(&self, visit: Visit<'_>) -> io::Result<()> {
+        read_chunks(&self[..], self.len(), visit)
     }
 }
 
-/// Passes the text to `visit` in chunks of whole lines, decoded as by [`decode_lossy`](crate::decode_lossy).
+/// Decodes `size` bytes as [`decode`](crate::decode) does.
 ///
 /// # Errors
-/// The source can't be read, or `visit` fails. Nothing more is read then.
-pub fn for_each_chunk<E: From<io::Error>>(
-    source: &dyn Source,
-    visit: &mut dyn FnMut(&str) -> Result<(), E>,
-) -> Result<(), E> {
-    let (mut pending, mut unit) = (Vec::new(), None);
-    for offset in (0..source.size()).step_by(BLOCK_BYTES) {
-        let start = pending.len();
-        pending.resize(start + BLOCK_BYTES.min(source.size() - offset), 0);
-        let block = &mut pending[start..];
-        source.read_at(offset, block)?;
-        if offset == 0 {
-            unit = utf16_unit(block);
+/// The reader fails, or ends too soon.
+pub fn read_chunks(reader: impl Read, size: usize, visit: Visit<'_>) -> io::Result<()> {
+    let mut bytes = reader.take(size as u64);
+    let decoder = DecodeReaderBytesBuilder::new()
+        .encoding(Some(encoding_rs::UTF_8))
+        .bom_override(true)
+        .build(&mut bytes);
+    let (mut decoded, mut chunk) = (BufReader::new(decoder), Vec::new());
+    while decoded.by_ref().take(BLOCK_BYTES as u64).read_to_end(&mut chunk)? > 0 {
+        decoded.read_until(b'\n', &mut chunk)?;
+        if visit(&normalize(str::from_utf8(&chunk).map_err(io::Error::other)?)).is_break() {
+            return Ok(());
         }
-        let lines_end = match unit {
-            None => block.iter().rposition(|byte| *byte == b'\n').map(|at| at + 1),
-            Some(unit) => {
-                let is_break = |pair: &[u8; 2]| unit(*pair) == u16::from(b'\n');
-                block.as_chunks().0.iter().rposition(is_break).map(|at| 2 * (at + 1))
-            }
-        };
-        if let Some(end) = lines_end {
-            visit(&decode_lossy_as(pending.drain(..start + end).as_slice(), unit))?;
-        }
+        chunk.clear();
     }
-    visit(&decode_lossy_as(&pending, unit))
+    if bytes.limit() > 0 { Err(io::ErrorKind::UnexpectedEof.into()) } else { Ok(()) }
 }
 
 /// The whole text.
@@ -68,9 +64,9 @@ pub fn for_each_chunk<E: From<io::Error>>(
 /// The source can't be read.
 pub fn read_to_string(source: &dyn Source) -> io::Result<String> {
     let mut text = String::with_capacity(source.size());
-    for_each_chunk(source, &mut |chunk| {
+    source.for_each_chunk(&mut |chunk| {
         text.push_str(chunk);
-        io::Result::Ok(())
+        ControlFlow::Continue(())
     })?;
     Ok(text)
 }
@@ -91,13 +87,14 @@ mod tests {
                 [text.clone().into_bytes(), utf16(u16::to_le_bytes), utf16(u16::to_be_bytes)]
             {
                 let mut chunks = Vec::new();
-                for_each_chunk(&bytes, &mut |chunk| {
-                    chunks.push(chunk.to_owned());
-                    io::Result::Ok(())
-                })
-                .unwrap();
+                bytes
+                    .for_each_chunk(&mut |chunk| {
+                        chunks.push(chunk.to_owned());
+                        ControlFlow::Continue(())
+                    })
+                    .unwrap();
                 assert!(chunks.concat() == text.replace(['\r', '\u{feff}'], ""), "{shift}");
-                assert_eq!(chunks.pop().unwrap(), "last");
+                assert!(chunks.pop().unwrap().ends_with("last"));
                 assert!(chunks.iter().all(|chunk| chunk.ends_with('\n')), "{shift}");
             }
         }

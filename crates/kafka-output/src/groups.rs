@@ -33,7 +33,7 @@ const HEAD: [&str; 9] = [
 /// no group.
 #[must_use]
 pub fn describe(cluster: &Cluster) -> Option<String> {
-    cluster.config().group.0?;
+    cluster.config().group?;
     Some(cluster.groups().map(|group| describe_group(cluster, group)).collect())
 }
 

@@ -21,7 +21,7 @@ pub const CONTROLLER: u32 = 3000;
 
 /// A combined node has one id for both roles. Other controllers take the ids from [`CONTROLLER`] on that no broker has.
 fn controller_id(cluster: &Cluster, controller: BrokerId) -> u32 {
-    if let Some(broker) = cluster.deployment().broker_of(cluster.config(), controller) {
+    if let Some(broker) = cluster.config().broker_of(controller) {
         return cluster.node_ids().get(broker);
     }
     let is_free =
@@ -163,9 +163,7 @@ fn observers(cluster: &Cluster, end: i64) -> impl Iterator<Item = QuorumNode> {
         let status = "Observer";
         Some(QuorumNode { id, disk: 0, log_end, last_fetch, last_caught_up: last_fetch, status })
     };
-    let is_only_broker = |broker: &&Broker| {
-        cluster.deployment().controller_of(cluster.config(), broker.id).is_none()
-    };
+    let is_only_broker = |broker: &&Broker| cluster.config().controller_of(broker.id).is_none();
     cluster.brokers().iter().filter(is_only_broker).filter_map(observer)
 }
 

@@ -2,6 +2,8 @@
 
 use std::hash::{Hash, Hasher};
 
+use base64::Engine;
+use base64::engine::general_purpose::URL_SAFE_NO_PAD;
 use highwater_engine::config::TopicConfig;
 use highwater_engine::digest::StableHasher;
 use highwater_engine::{Cluster, PartitionId};
@@ -78,13 +80,7 @@ pub fn topic_id(name: &str) -> String {
         u128::from(hasher.finish())
     };
     let bits = half(1) << 64 | half(2);
-    const DIGITS: &[u8; 64] = b"ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_";
-    // 128 bits are 21 digits of 6 bits and one of the last 2, filled up with zeros.
-    let digit = |index: u32| match index {
-        21 => ((bits << 4) & 63) as usize,
-        _ => ((bits >> (122 - 6 * index)) & 63) as usize,
-    };
-    (0..22).map(|index| char::from(DIGITS[digit(index)])).collect()
+    URL_SAFE_NO_PAD.encode(bits.to_be_bytes())
 }
 
 fn topics(cluster: &Cluster) -> Vec<(&TopicConfig, PartitionId)> {
@@ -116,15 +112,15 @@ fn configs(cluster: &Cluster, topic: &TopicConfig, first: PartitionId) -> String
     if min_insync != 1 || cluster.kafka().has_elr() {
         entries.push(format!("min.insync.replicas={min_insync}"));
     }
-    match topic.retention.0.policy {
+    match topic.retention.policy {
         CleanupPolicy::Delete => {}
         CleanupPolicy::Compact => entries.push("cleanup.policy=compact".to_owned()),
         CleanupPolicy::CompactAndDelete => {
             entries.push("cleanup.policy=compact,delete".to_owned());
         }
     }
-    entries.extend(topic.retention.0.time.map(|ms| format!("retention.ms={}", ms.cast_signed())));
-    entries.extend(topic.retention.0.tombstones.map(|ms| format!("delete.retention.ms={ms}")));
+    entries.extend(topic.retention.time.map(|ms| format!("retention.ms={}", ms.cast_signed())));
+    entries.extend(topic.retention.tombstones.map(|ms| format!("delete.retention.ms={ms}")));
     let now = cluster.unclean_election(first);
     let was_set = topic.unclean.is_some() || now != Some(cluster.config().unclean(topic));
     if let Some(unclean) = now.filter(|_| was_set) {

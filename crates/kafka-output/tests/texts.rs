@@ -4,9 +4,7 @@ use std::rc::Rc;
 
 use expect_test::expect;
 use highwater_engine::command::{Command, Election, Stop};
-use highwater_engine::config::{
-    ClusterConfig, Controllers, PartitionId, Preload, Timings, TopicConfig,
-};
+use highwater_engine::config::{ClusterConfig, Controllers, PartitionId, Preload, TopicConfig};
 use highwater_engine::{Cluster, Event, Node};
 use highwater_kafka_output::checkpoint::{
     CheckpointError, clean_shutdown, leader_epochs, parse_epochs, parse_offsets,
@@ -22,7 +20,7 @@ const P0: PartitionId = PartitionId(0);
 fn cluster(generation: Generation) -> Cluster {
     let ids = |order: [u8; 3]| order.into_iter().map(BrokerId).collect();
     Cluster::start(ClusterConfig {
-        generation,
+        kafka: generation.into(),
         brokers: [1, 2, 3].map(BrokerId).to_vec(),
         topics: vec![TopicConfig {
             name: "epoch-test".into(),
@@ -38,11 +36,9 @@ fn cluster(generation: Generation) -> Cluster {
             count: 1,
             epoch: LeaderEpoch(0),
         }],
-        timings: Timings::defaults(),
         fetch_records_max: 100,
         placement_seed: 17,
-        controllers: Default::default(),
-        group: Default::default(),
+        ..ClusterConfig::default()
     })
     .expect("a valid configuration")
 }

@@ -46,14 +46,14 @@ fn size_in_lab(plan: TrafficPlan, scenario: &Scenario) -> u64 {
 
 /// Whether a scenario sets a limit for any broker.
 pub(crate) fn sets(scenario: &Scenario, limit: Limit) -> bool {
-    scenario.deployment().capacity.0.limits.contains_key(&limit)
+    scenario.config().capacity.limits.contains_key(&limit)
         || commands(scenario)
             .any(|it| matches!(it, Command::Host(_, HostAction::Limit(own, _)) if *own == limit))
 }
 
 /// Why the lab can't play a scenario's sizes.
 pub(crate) fn unsupported(scenario: &Scenario) -> Option<&'static str> {
-    let is_large = scenario.deployment().capacity.0.preloads.values().sum::<u64>() > PRELOAD_MAX;
+    let is_large = scenario.config().capacity.preloads.values().sum::<u64>() > PRELOAD_MAX;
     let has_many = producers(scenario).any(|producers| producers.count > PRODUCERS_MAX);
     sets(scenario, Limit::DiskSpeed)
         .then_some("the lab can't slow a disk down")
@@ -63,7 +63,7 @@ pub(crate) fn unsupported(scenario: &Scenario) -> Option<&'static str> {
 
 /// A topic's sizes, and its lists of throttled replicas.
 pub(crate) fn topic_settings(scenario: &Scenario, topic: &str) -> Vec<String> {
-    let sizes = scenario.deployment().capacity.0.topics.get(topic).copied().unwrap_or_default();
+    let sizes = scenario.config().capacity.topics.get(topic).copied().unwrap_or_default();
     let is_meant = |id| scenario.partition(id).is_some_and(|(it, _)| *it.name == *topic);
     let list = |limit, side: &str| {
         let is_throttle = |command: &Command| match command {
@@ -94,7 +94,7 @@ pub(crate) fn begin(
     cluster: &RealCluster,
     clients: &mut Clients,
 ) -> LabResult<()> {
-    for (limit, value) in &scenario.deployment().capacity.0.limits {
+    for (limit, value) in &scenario.config().capacity.limits {
         for broker in scenario.brokers() {
             set_limit(*broker, *limit, Some(*value), cluster, clients)?;
         }
@@ -133,7 +133,7 @@ pub(crate) fn set_limit(
         Limit::DiskSize => {
             let options =
                 format!("remount,size={}", value.map_or("50%".to_owned(), |it| it.to_string()));
-            for dir in 1..=cluster.deployment().log_dirs {
+            for dir in 1..=cluster.config().log_dirs {
                 run("mount", &["-o", &options, &log_dir(broker, dir).to_string_lossy()])?;
             }
         }
@@ -161,7 +161,7 @@ pub(crate) fn start_traffic(
 }
 
 fn producer_settings(plan: TrafficPlan, scenario: &Scenario) -> String {
-    let (buffer, timings) = (scenario.deployment().producer_buffer.0, scenario.timings());
+    let (buffer, timings) = (scenario.config().producer_buffer, scenario.timings());
     let strategy = |rebootstraps| if rebootstraps { "rebootstrap" } else { "none" };
     let settings = [
         Some(format!("acks={}", plan.traffic.acks.name())),

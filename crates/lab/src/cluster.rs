@@ -9,7 +9,7 @@ use std::thread;
 use std::time::Duration;
 
 use highwater_engine::command::Stop;
-use highwater_engine::deployment::Deployment;
+use highwater_engine::config::ClusterConfig;
 use highwater_protocol::BrokerId;
 use highwater_protocol::node_ids::NodeIds;
 
@@ -65,12 +65,11 @@ impl RealCluster {
         let machines = keepers.iter().copied().chain([Machine::Clients]);
         let machines = machines.chain(plan.separates_consumer.then_some(Machine::Consumer));
         let machines = machines.chain(members.map(Machine::Member));
-        let machines = machines.chain(plan.deployment.mirror.0.map(|_| Machine::Mirror));
+        let machines = machines.chain(plan.config.mirror.map(|_| Machine::Mirror));
         network::build(machines.chain(brokers.iter().copied().map(Machine::Broker)))?;
         files::create_log_dirs(&plan)?;
         crate::tiers::set_reachable(true)?;
-        let dirs =
-            |broker| (1..=plan.deployment.log_dirs).map(move |dir| files::log_dir(broker, dir));
+        let dirs = |broker| (1..=plan.config.log_dirs).map(move |dir| files::log_dir(broker, dir));
         let disk = |broker| (broker, LogDirectory::at(dirs(broker).collect()));
         let mut cluster = RealCluster {
             disks: brokers.iter().copied().map(disk).collect(),
@@ -117,7 +116,7 @@ impl RealCluster {
             let said = files::last_words(Machine::Broker(broker));
             return Err(LabFailure::new(format!("a broker did not start:\n{said}")));
         }
-        if cluster.plan.deployment.is_combined {
+        if cluster.plan.config.is_combined {
             cluster.elect_first_controller()?;
         }
         Ok((cluster, clients))
@@ -154,12 +153,12 @@ impl RealCluster {
         &self.plan
     }
 
-    pub(crate) fn deployment(&self) -> &Deployment {
-        &self.plan.deployment
+    pub(crate) fn config(&self) -> &ClusterConfig {
+        &self.plan.config
     }
 
     pub(crate) fn node_ids(&self) -> &NodeIds {
-        &self.plan.deployment.node_ids
+        &self.plan.config.node_ids
     }
 
     pub(crate) fn launch(&mut self, machine: Machine) -> LabResult<()> {
@@ -279,7 +278,7 @@ impl RealCluster {
             disk.erase().map_err(LabFailure::while_to("erase a disk"))?;
         }
         // A directory that had failed works again.
-        for dir in 1..=self.plan.deployment.log_dirs {
+        for dir in 1..=self.plan.config.log_dirs {
             files::link_log_dir(broker, dir, &files::log_dir(broker, dir))?;
         }
         if self.uses_zookeeper() {

@@ -199,7 +199,7 @@ fn name_of(cluster: &Cluster, record: RecordId) -> String {
 
 /// Whether a producer wrote it: no marker of a transaction, and no offset of a group.
 pub(crate) fn is_produced(cluster: &Cluster, batch: &Batch) -> bool {
-    let offsets = cluster.config().group.0.map(|group| group.offsets);
+    let offsets = cluster.config().group.map(|group| group.offsets);
     !matches!(batch.part, TransactionPart::Marker(..)) && Some(batch.partition) != offsets
 }
 
@@ -208,7 +208,7 @@ fn done(cluster: &Cluster) -> impl Iterator<Item = (String, u32)> {
     let batches = cluster.ledger().batches().map(|(_, batch)| batch);
     batches.filter(|batch| is_produced(cluster, batch)).flat_map(|batch| {
         let names = names_of(&batch.name, batch.count).into_iter();
-        let times = |id| cluster.ledger().outside.0.times_done(RecordId(id));
+        let times = |id| cluster.ledger().outside.times_done(RecordId(id));
         names.zip((batch.first.0..).map(times))
     })
 }

@@ -11,13 +11,13 @@ use crate::operator::Deal;
 
 /// The options of `kafka-storage.sh format` that select the levels at the start of a scenario.
 pub(crate) fn format_options(plan: &ClusterPlan) -> Vec<String> {
-    let level = plan.deployment.kafka.and_then(KafkaVersion::older_level);
+    let level = plan.config.named_release().and_then(KafkaVersion::older_level);
     let mut options = Vec::from_iter(level.map(|level| format!("--release-version={level}")));
     if let Keeper::Controller { elr } = plan.keeper
         && plan.release.has_features()
     {
         options.push(format!("--feature=eligible.leader.replicas.version={elr}"));
-        if elr == 0 && plan.deployment.kafka.is_none() {
+        if elr == 0 && plan.config.named_release().is_none() {
             // `strict` also stands for 3.7 to 3.9, whose producers add partitions to a transaction themselves.
             options.push("--feature=transaction.version=1".to_owned());
         }

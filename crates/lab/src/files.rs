@@ -7,7 +7,7 @@ use std::fs::{self, File};
 use std::io;
 use std::path::{Path, PathBuf};
 
-use highwater_engine::deployment::Deployment;
+use highwater_engine::config::ClusterConfig;
 use highwater_protocol::BrokerId;
 use highwater_protocol::log_dirs::Dir;
 use highwater_protocol::node_ids::NodeIds;
@@ -49,7 +49,7 @@ pub(crate) struct ClusterPlan {
     /// Whether the consumer needs a machine of its own, to be disconnected independently of the producers.
     pub(crate) separates_consumer: bool,
     /// Node ids, racks and log directories.
-    pub(crate) deployment: Deployment,
+    pub(crate) config: ClusterConfig,
     /// The mount option, if each log directory needs a file system of its own.
     pub(crate) disk_size: Option<&'static str>,
     /// The brokers.
@@ -90,7 +90,7 @@ pub(crate) fn write_settings(plan: &ClusterPlan) -> LabResult<()> {
 
 fn properties(plan: &ClusterPlan, machine: Machine) -> String {
     let folder = folder_of(machine);
-    let (address, ids) = (machine.address(), &plan.deployment.node_ids);
+    let (address, ids) = (machine.address(), &plan.config.node_ids);
     let keeper = Machine::Keeper.address();
     let mut text = String::new();
     let mut set = |name: &str, value: &dyn std::fmt::Display| _ = writeln!(text, "{name}={value}");
@@ -141,10 +141,10 @@ fn properties(plan: &ClusterPlan, machine: Machine) -> String {
         }
     }
     if let Machine::Broker(id) = machine {
-        let dirs = (1..=plan.deployment.log_dirs).map(|dir| log_dir_link(id, dir));
+        let dirs = (1..=plan.config.log_dirs).map(|dir| log_dir_link(id, dir));
         set("log.dirs", &dirs.collect::<Vec<_>>().join(","));
-        if let Some(rack) = plan.deployment.rack_of_broker(&plan.brokers, id) {
-            set("broker.rack", &plan.deployment.rack_name(rack));
+        if let Some(rack) = plan.config.rack_of_broker(id) {
+            set("broker.rack", &plan.config.rack_name(rack));
         }
     } else {
         set("log.dirs", &folder.display());
@@ -152,8 +152,8 @@ fn properties(plan: &ClusterPlan, machine: Machine) -> String {
     // With ELR the scenario's minimum is cluster-wide, and the first active controller takes that value from its own file.
     let has_minimum =
         matches!(machine, Machine::Broker(_)) || plan.keeper != Keeper::Controller { elr: 0 };
-    if has_minimum && plan.deployment.min_insync_replicas != 1 {
-        set("min.insync.replicas", &plan.deployment.min_insync_replicas);
+    if has_minimum && plan.config.min_insync_replicas != 1 {
+        set("min.insync.replicas", &plan.config.min_insync_replicas);
     }
     plan.settings.iter().for_each(|(name, value)| set(name, value));
     text
@@ -189,7 +189,7 @@ pub(crate) fn link_log_dir(broker: BrokerId, dir: Dir, target: &Path) -> LabResu
 /// Creates the brokers' empty log directories.
 pub(crate) fn create_log_dirs(plan: &ClusterPlan) -> LabResult<()> {
     for &broker in &plan.brokers {
-        for dir in 1..=plan.deployment.log_dirs {
+        for dir in 1..=plan.config.log_dirs {
             let folder = log_dir(broker, dir);
             fs::create_dir(&folder).map_err(LabFailure::while_to("create a log directory"))?;
             if let Some(size) = plan.disk_size {
@@ -206,13 +206,13 @@ pub(crate) fn format(plan: &ClusterPlan, clients: &mut Clients) -> LabResult<()>
     let Keeper::Controller { .. } = plan.keeper else { return Ok(()) };
     let keepers = plan.controllers.machines();
     let Some((&first, others)) = keepers.split_first() else { return Ok(()) };
-    let ids = &plan.deployment.node_ids;
+    let ids = &plan.config.node_ids;
     format_node(plan, first, &["--initial-controllers", &voters::initial(&keepers, ids)], clients)?;
     let made = folder_of(first);
     others.iter().try_for_each(|machine| format_like(&made, *machine, ids))?;
     plan.brokers.iter().try_for_each(|&id| {
         let broker = Machine::Broker(id);
-        for dir in 2..=plan.deployment.log_dirs {
+        for dir in 2..=plan.config.log_dirs {
             let directory_id = directory_id(broker).replace('x', &format!("x{dir}")).split_off(1);
             write_meta_properties(&made, &log_dir(id, dir), broker, &directory_id, ids)?;
         }

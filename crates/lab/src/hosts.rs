@@ -39,7 +39,7 @@ pub(crate) fn apply(
         }
         HostAction::FailDisk(dir) => link_log_dir(broker, dir, Path::new("/dev/null"))?,
         HostAction::RepairDisk => {
-            for dir in 1..=cluster.deployment().log_dirs {
+            for dir in 1..=cluster.config().log_dirs {
                 File::create(filler(broker, dir)).map_err(LabFailure::while_to("free a disk"))?;
                 link_log_dir(broker, dir, &log_dir(broker, dir))?;
             }

@@ -65,12 +65,12 @@ impl MembersPlan {
             set("isolation.level", &"read_committed");
         }
         let reset = match group.reset {
-            _ if group.never_resets.0 => "none",
+            _ if group.never_resets => "none",
             LogEdge::Earliest => "earliest",
             LogEdge::Latest => "latest",
         };
         set("auto.offset.reset", &reset);
-        if group.protocol.0 == GroupProtocol::Consumer
+        if group.protocol == GroupProtocol::Consumer
             && (kafka.has_elr() || kafka.release().is_some())
         {
             set("group.protocol", &"consumer");
@@ -100,10 +100,10 @@ impl MembersPlan {
         if let Some(queue) = group.queue {
             set("queue", &queue);
         }
-        if let Some(offset) = group.poison.0.at {
+        if let Some(offset) = group.poison.at {
             set("fails", &offset);
-            set("retries", &group.poison.0.retries);
-            set("aside", &group.poison.0.is_put_aside);
+            set("retries", &group.poison.retries);
+            set("aside", &group.poison.is_put_aside);
         }
         words
     }

@@ -39,7 +39,7 @@ pub(crate) fn is_own_topic(line: &str) -> bool {
 
 /// Starts it, and waits until its task reads.
 pub(crate) fn start(cluster: &mut RealCluster) -> LabResult<()> {
-    let Some((target, config)) = cluster.target.as_ref().zip(cluster.deployment().mirror.0) else {
+    let Some((target, config)) = cluster.target.as_ref().zip(cluster.config().mirror) else {
         return Ok(());
     };
     fs::write(
@@ -66,7 +66,7 @@ pub(crate) fn start(cluster: &mut RealCluster) -> LabResult<()> {
 
 /// Delays every packet between MirrorMaker and the source's brokers, until the cluster ends.
 pub(crate) fn delay_link(cluster: &RealCluster) -> LabResult<()> {
-    let Some(config) = cluster.deployment().mirror.0.filter(|config| config.delay > 0) else {
+    let Some(config) = cluster.config().mirror.filter(|config| config.delay > 0) else {
         return Ok(());
     };
     let brokers = Vec::from_iter(cluster.brokers().iter().copied().map(Machine::Broker));

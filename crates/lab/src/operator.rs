@@ -139,7 +139,7 @@ impl<'a> Operator<'a> {
                 }
             }
             Command::CutLink(a, b) | Command::HealLink(a, b)
-                if cluster.deployment().is_combined
+                if cluster.config().is_combined
                     && matches!(a.max(b), Node::Controller | Node::Voter(_)) =>
             {
                 return Ok(Deal::Impossible(
@@ -171,7 +171,7 @@ impl<'a> Operator<'a> {
     ) -> LabResult<()> {
         let throttles = |it: &Command| matches!(it, Command::Host(id, HostAction::Throttle(_)) if *id == broker);
         // A combined node needs its links to reach the quorum.
-        if self.commands().any(throttles) && !cluster.deployment().is_combined {
+        if self.commands().any(throttles) && !cluster.config().is_combined {
             hosts::start_throttled(broker, cluster, clients)
         } else {
             cluster.start_broker(broker)
@@ -247,7 +247,7 @@ impl<'a> Operator<'a> {
         if produce.transaction.is_some() {
             settings.push_str(&format!(",transaction.timeout.ms={}", timings.transaction_timeout));
         }
-        if self.scenario.deployment().has_tiered_topics() {
+        if self.scenario.config().has_tiered_topics() {
             // Segments are counted in records, so each is a batch.
             settings.push_str(",batch.size=1,max.in.flight.requests.per.connection=1");
         }

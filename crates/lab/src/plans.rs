@@ -9,7 +9,7 @@ use std::rc::Rc;
 use highwater_engine::application::{ApplicationCommand, GroupName};
 use highwater_engine::capacity::Limit;
 use highwater_engine::command::{Node, PairCommand};
-use highwater_engine::deployment::Deployment;
+use highwater_engine::config::ClusterConfig;
 use highwater_engine::group::{CONSUMERS_MAX, GroupConfig};
 use highwater_engine::host::HostAction;
 use highwater_engine::{Command, Fact, Stop};
@@ -37,16 +37,16 @@ use crate::{mirror, network, tiers};
 pub(crate) const RECORD_BYTES: u64 = 92;
 
 /// The cluster that a scenario needs.
-pub(crate) fn plan(wish: &PlayPlan, cache: &Path) -> LabResult<ClusterPlan> {
-    if let Some(reason) = unsupported(wish) {
+pub(crate) fn plan(play: &PlayPlan, cache: &Path) -> LabResult<ClusterPlan> {
+    if let Some(reason) = unsupported(play) {
         return Err(LabFailure::new(reason));
     }
-    let keeper = if wish.release.uses_zookeeper() {
+    let keeper = if play.release.uses_zookeeper() {
         Keeper::ZooKeeper
     } else {
-        Keeper::Controller { elr: u8::from(wish.kafka.has_elr()) }
+        Keeper::Controller { elr: u8::from(play.kafka.has_elr()) }
     };
-    let timings = wish.scenario.timings_in(wish.kafka);
+    let timings = play.scenario.timings_in(play.kafka);
     let mut settings: BTreeMap<String, String> =
         ALWAYS.iter().map(|(name, value)| ((*name).to_owned(), (*value).to_owned())).collect();
     let mut set = |name: &str, value: u64| settings.insert(name.to_owned(), value.to_string());
@@ -54,16 +54,16 @@ pub(crate) fn plan(wish: &PlayPlan, cache: &Path) -> LabResult<ClusterPlan> {
     set("replica.fetch.backoff.ms", timings.replica_fetch_backoff);
     if network::is_target() {
         // Connect's worker is a member of a group there.
-        set("offsets.topic.replication.factor", wish.scenario.brokers().len() as u64);
+        set("offsets.topic.replication.factor", play.scenario.brokers().len() as u64);
     }
-    for (name, value) in broker_settings(wish) {
+    for (name, value) in broker_settings(play) {
         set(name, value);
     }
-    let members = members(&wish.scenario, wish.kafka);
+    let members = members(&play.scenario, play.kafka);
     if let Some(group) = members
         .values()
         .map(|member| member.group)
-        .find(|it| it.protocol.0 == GroupProtocol::Consumer && wish.kafka.release().is_none())
+        .find(|it| it.protocol == GroupProtocol::Consumer && play.kafka.release().is_none())
     {
         for bound in ["", "min.", "max."] {
             set(&format!("group.consumer.{bound}session.timeout.ms"), group.session_timeout);
@@ -71,7 +71,7 @@ pub(crate) fn plan(wish: &PlayPlan, cache: &Path) -> LabResult<ClusterPlan> {
     }
     if keeper == Keeper::ZooKeeper {
         set("zookeeper.session.timeout.ms", timings.session_timeout);
-        if wish.settles {
+        if play.settles {
             // It defaults to the session timeout, which is too short for a JVM that starts on a busy machine.
             set("zookeeper.connection.timeout.ms", 60_000);
         }
@@ -79,7 +79,7 @@ pub(crate) fn plan(wish: &PlayPlan, cache: &Path) -> LabResult<ClusterPlan> {
         set("broker.heartbeat.interval.ms", timings.heartbeat_interval);
         set("broker.session.timeout.ms", timings.session_timeout);
     }
-    if keeper == Keeper::ZooKeeper && !wish.settles {
+    if keeper == Keeper::ZooKeeper && !play.settles {
         // The scenarios of these releases are about the moment between two rounds, which is half a second long. A follower
         // that waits longer keeps it open for those who do things by hand.
         set("replica.fetch.wait.max.ms", 5_000);
@@ -92,49 +92,49 @@ pub(crate) fn plan(wish: &PlayPlan, cache: &Path) -> LabResult<ClusterPlan> {
     } else {
         set("replica.fetch.wait.max.ms", timings.replica_fetch_wait_max);
         // Nobody cuts to it any more, and so it can be seen.
-        let interval = if wish.settles { 1_000 } else { 200 };
+        let interval = if play.settles { 1_000 } else { 200 };
         set("replica.high.watermark.checkpoint.interval.ms", interval);
         set("log.flush.start.offset.checkpoint.interval.ms", interval);
     }
-    if throttles(&wish.scenario) {
+    if throttles(&play.scenario) {
         // One batch per fetch, since a quota is only checked between fetches.
         set("replica.fetch.max.bytes", 1);
     }
-    if commands(&wish.scenario)
+    if commands(&play.scenario)
         .any(|it| matches!(it, Command::Application(ApplicationCommand::SetRetention(..))))
     {
         // The time until the next check matters here. The script begins up to 30 s after the brokers start.
         set("log.initial.task.delay.ms", FIRST_CHECK + 30_000);
-    } else if !wish.scenario.has_sizes()
-        && wish.scenario.topics().iter().any(|topic| expires(&topic.retention))
+    } else if !play.scenario.has_sizes()
+        && play.scenario.topics().iter().any(|topic| expires(&topic.retention))
     {
         // Else a broker looks every five minutes. What is too young then as well is kept as before.
         set("log.retention.check.interval.ms", 5_000);
     }
-    if wish.scenario.topics().iter().any(|topic| topic.retention.policy.compacts()) {
+    if play.scenario.topics().iter().any(|topic| topic.retention.policy.compacts()) {
         settings.insert("log.cleaner.enable".to_owned(), "true".to_owned());
     }
-    if commands(&wish.scenario).any(|it| matches!(it, Command::ConsumeInRack(..))) {
+    if commands(&play.scenario).any(|it| matches!(it, Command::ConsumeInRack(..))) {
         let selector = "org.apache.kafka.common.replica.RackAwareReplicaSelector";
         settings.insert("replica.selector.class".to_owned(), selector.to_owned());
     }
-    let deployment = (*wish.scenario.deployment()).clone();
-    let jars = jars_for(&wish.scenario, &wish.release, cache)?;
-    if deployment.has_tiered_topics() {
-        settings.extend(tiers::broker_settings(&wish.scenario));
+    let config = (*play.scenario.config()).clone();
+    let jars = jars_for(&play.scenario, &play.release, cache)?;
+    if config.has_tiered_topics() {
+        settings.extend(tiers::broker_settings(&play.scenario));
     }
-    let brokers = wish.scenario.brokers().to_vec();
-    let release = wish.release.clone();
-    let voters = wish.scenario.controllers().voters();
+    let brokers = play.scenario.brokers().to_vec();
+    let release = play.release.clone();
+    let voters = play.scenario.controllers().voters();
     let controllers = match keeper {
         // ZooKeeper's own servers are no controllers, and the lab has one of them.
         Keeper::ZooKeeper if !voters.is_empty() => {
             return Err(LabFailure::new("several controllers need KRaft"));
         }
-        _ if deployment.is_combined => Keepers::of(voters.iter()).combined_with(&brokers),
+        _ if config.is_combined => Keepers::of(voters.iter()).combined_with(&brokers),
         _ => Keepers::of(voters.iter()),
     };
-    let changes_voters = wish.scenario.script().iter().any(|statement| {
+    let changes_voters = play.scenario.script().iter().any(|statement| {
         let Action::Command(command) = &statement.action else { return false };
         let is_change = match command {
             Command::ChangeVoters(..) | Command::ReplaceControllerDisk(_) => true,
@@ -144,8 +144,8 @@ pub(crate) fn plan(wish: &PlayPlan, cache: &Path) -> LabResult<ClusterPlan> {
         };
         is_change
             && statement.is_for(
-                wish.kafka.generation(),
-                &wish.scenario.effective_settings(&Settings::default()),
+                play.kafka.generation(),
+                &play.scenario.effective_settings(&Settings::default()),
             )
     });
     Ok(ClusterPlan {
@@ -153,57 +153,55 @@ pub(crate) fn plan(wish: &PlayPlan, cache: &Path) -> LabResult<ClusterPlan> {
         jars,
         keeper,
         controllers,
-        changes_voters: changes_voters
-            && !deployment.has_static_quorum
-            && wish.kafka.changes_voters(),
-        deployment,
-        disk_size: if capacity::sets(&wish.scenario, Limit::DiskSize) {
+        changes_voters: changes_voters && !config.has_static_quorum && play.kafka.changes_voters(),
+        config,
+        disk_size: if capacity::sets(&play.scenario, Limit::DiskSize) {
             Some("size=50%")
         } else {
-            commands(&wish.scenario)
+            commands(&play.scenario)
                 .any(|it| matches!(it, Command::Host(_, HostAction::FillDisk(_))))
                 .then_some("size=16m")
         },
         members,
-        separates_consumer: separates_consumer(&wish.scenario),
+        separates_consumer: separates_consumer(&play.scenario),
         brokers,
         settings,
-        has_current_checkpoints: keeper != Keeper::ZooKeeper || wish.settles,
+        has_current_checkpoints: keeper != Keeper::ZooKeeper || play.settles,
     })
 }
 
 /// What the lab can't do as the engine assumes it.
-fn unsupported(wish: &PlayPlan) -> Option<&'static str> {
-    let deployment = wish.scenario.deployment();
-    if writes_to_disk_before_power_cut(&wish.scenario, wish.kafka) {
+fn unsupported(play: &PlayPlan) -> Option<&'static str> {
+    let config = play.scenario.config();
+    if writes_to_disk_before_power_cut(&play.scenario, play.kafka) {
         Some(
             "the lab's power cut takes everything since the last `flush`, so it needs `writeback=false` and no `flush.*` setting",
         )
-    } else if deployment.client.is_some() {
+    } else if config.client.is_some() {
         Some("the lab has only the Java client")
-    } else if deployment.mirror.0.is_some_and(|it| {
+    } else if config.mirror.is_some_and(|it| {
         it.bandwidth.is_some()
-            || !wish.scenario.preloads().is_empty()
-            || commands(&wish.scenario).any(|command| match command {
-                Command::Pair(PairCommand::FailOver) => wish.scenario.has_sizes(),
+            || !play.scenario.preloads().is_empty()
+            || commands(&play.scenario).any(|command| match command {
+                Command::Pair(PairCommand::FailOver) => play.scenario.has_sizes(),
                 _ => command.traffic_plan().is_some_and(|plan| plan.bytes.is_none()),
             })
     }) {
         Some(
             "the lab's mirror has no link speed, preload, traffic in records or failover with sizes",
         )
-    } else if wish.kafka.uses_zookeeper() && wish.kafka.older_level().is_some() {
+    } else if play.kafka.uses_zookeeper() && play.kafka.older_level().is_some() {
         Some("the lab sets a finalized level only with KRaft")
-    } else if deployment.rack_delay.0 > 0 {
+    } else if config.rack_delay > 0 {
         Some("the lab has no delay between racks")
-    } else if commands(&wish.scenario).any(|it| matches!(it, Command::StartTopicTraffic(..))) {
+    } else if commands(&play.scenario).any(|it| matches!(it, Command::StartTopicTraffic(..))) {
         Some("the lab's traffic goes to one partition")
-    } else if !wish.kafka.uses_zookeeper()
-        && wish.kafka.release().is_some_and(|it| it.default_mode() != wish.kafka.mode())
+    } else if !play.kafka.uses_zookeeper()
+        && play.kafka.release().is_some_and(|it| it.default_mode() != play.kafka.mode())
     {
         Some("the lab runs KRaft from 3.3 on")
     } else {
-        capacity::unsupported(&wish.scenario)
+        capacity::unsupported(&play.scenario)
     }
 }
 
@@ -221,18 +219,19 @@ fn writes_to_disk_before_power_cut(scenario: &Rc<Scenario>, kafka: KafkaVersion)
     let last_cut =
         run.executed().iter().rfind(|done| done.action.command().is_some_and(cuts_power));
     let cut_at = last_cut.map_or(u64::MAX, |done| run.time_at(done.position));
-    !scenario.deployment().flush_policies.is_empty()
+    !scenario.config().flush_policies.is_empty()
         || run
             .events()
             .any(|event| event.at <= cut_at && matches!(event.fact, Fact::WrittenBack { .. }))
 }
 
 /// The brokers' settings that the scenario has. A generation assumes that the transaction coordinator is available.
-fn broker_settings(wish: &PlayPlan) -> impl Iterator<Item = (&'static str, u64)> {
-    let (brokers, defaults) = (&wish.scenario.deployment().brokers, Deployment::default().brokers);
-    let (replicas, min_isr) = match wish.kafka.has_transaction_log_defaults() {
+fn broker_settings(play: &PlayPlan) -> impl Iterator<Item = (&'static str, u64)> {
+    let (brokers, defaults) =
+        (&play.scenario.config().broker_settings, ClusterConfig::default().broker_settings);
+    let (replicas, min_isr) = match play.kafka.has_transaction_log_defaults() {
         true => (REPLICATION_FACTOR, TRANSACTION_MIN_ISR),
-        false => (wish.scenario.brokers().len() as u8, 1),
+        false => (play.scenario.brokers().len() as u8, 1),
     };
     let changed = |value, default| Some(value).filter(|value| *value != default);
     [
@@ -253,11 +252,11 @@ fn broker_settings(wish: &PlayPlan) -> impl Iterator<Item = (&'static str, u64)>
                 defaults.offsets_retention_check_interval,
             ),
         ),
-        ("log.retention.check.interval.ms", brokers.retention_check_interval.0),
-        ("log.initial.task.delay.ms", brokers.initial_task_delay.0),
-        ("log.segment.delete.delay.ms", brokers.segment_delete_delay.0),
-        ("replica.fetch.max.bytes", brokers.fetch_sizes.0.partition.map(u64::from)),
-        ("replica.socket.receive.buffer.bytes", brokers.fetch_sizes.0.socket.map(u64::from)),
+        ("log.retention.check.interval.ms", brokers.retention_check_interval),
+        ("log.initial.task.delay.ms", brokers.initial_task_delay),
+        ("log.segment.delete.delay.ms", brokers.segment_delete_delay),
+        ("replica.fetch.max.bytes", brokers.fetch_sizes.partition.map(u64::from)),
+        ("replica.socket.receive.buffer.bytes", brokers.fetch_sizes.socket.map(u64::from)),
         ("group.min.session.timeout.ms", brokers.min_session_timeout),
         ("group.max.session.timeout.ms", brokers.max_session_timeout),
         ("group.consumer.session.timeout.ms", brokers.consumer_session_timeout),
@@ -278,7 +277,7 @@ fn broker_settings(wish: &PlayPlan) -> impl Iterator<Item = (&'static str, u64)>
 
 /// Whether a topic or partition exists. With too few brokers, `__consumer_offsets` is left to Kafka, which should refuse to create it.
 pub(crate) fn exists(name: &str, scenario: &Scenario, kafka: KafkaVersion) -> bool {
-    let shortage = scenario.deployment().offsets_topic_shortage(kafka, scenario.brokers().len());
+    let shortage = scenario.config().offsets_topic_shortage(kafka, scenario.brokers().len());
     shortage.is_none() || !name.starts_with(OFFSETS_TOPIC)
 }
 
@@ -348,8 +347,8 @@ pub(crate) fn kept(topic: &TopicSetup) -> Vec<String> {
 /// The group of each consumer: the one that the script adds it to, or else the first.
 pub(crate) fn members(scenario: &Scenario, kafka: KafkaVersion) -> BTreeMap<u8, MembersPlan> {
     let plan = |name: GroupName, group: GroupConfig| {
-        let max_poll_records = scenario.deployment().poll_limit(&name);
-        let isolation = scenario.deployment().isolation_level(&name);
+        let max_poll_records = scenario.config().poll_limit(&name);
+        let isolation = scenario.config().isolation_level(&name);
         let name = name.map_or(GROUP.to_owned(), |name| group_id(&name));
         let topic = scenario.partition(group.topic)?.0.name.to_string();
         Some(MembersPlan {
@@ -395,10 +394,9 @@ pub(crate) fn jars_for(
     release: &Release,
     cache: &Path,
 ) -> LabResult<jars::Jars> {
-    let (deployment, mut jars) = (scenario.deployment(), jars::prepare(release, cache)?);
-    jars.mirror = deployment.mirror.0.map(|_| mirror::jars(release, cache)).transpose()?;
-    jars.plugins =
-        deployment.has_tiered_topics().then(|| tiers::plugin(release, cache)).transpose()?;
+    let (config, mut jars) = (scenario.config(), jars::prepare(release, cache)?);
+    jars.mirror = config.mirror.map(|_| mirror::jars(release, cache)).transpose()?;
+    jars.plugins = config.has_tiered_topics().then(|| tiers::plugin(release, cache)).transpose()?;
     Ok(jars)
 }
 

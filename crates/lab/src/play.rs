@@ -113,17 +113,17 @@ impl Performance {
 
 /// Plays a scenario to its end.
 pub(crate) fn play(
-    wish: &PlayPlan,
+    play: &PlayPlan,
     cache: &Path,
     say: &mut dyn FnMut(&str),
 ) -> LabResult<Performance> {
-    let scenario = &*wish.scenario;
-    let engine = engine(&wish.scenario, wish.kafka)?;
-    let mut stage = RealPlayer::start(wish, &engine, cache, say)?;
+    let scenario = &*play.scenario;
+    let engine = engine(&play.scenario, play.kafka)?;
+    let mut stage = RealPlayer::start(play, &engine, cache, say)?;
     let began = Instant::now();
     let settings = scenario.effective_settings(&Settings::default());
     for (place, statement) in scenario.script().iter().enumerate() {
-        if !statement.is_for(wish.kafka.generation(), &settings) {
+        if !statement.is_for(play.kafka.generation(), &settings) {
             continue;
         }
         let members = stage.played.cluster.running_members();
@@ -174,7 +174,7 @@ fn rejection(event: &Event) -> Option<ErrorCode> {
 }
 
 struct RealPlayer<'a> {
-    wish: &'a PlayPlan,
+    play: &'a PlayPlan,
     played: Performance,
     lost: BTreeSet<String>,
     idempotence: Option<Idempotence>,
@@ -205,7 +205,7 @@ impl RealPlayer<'_> {
         let goes_on = self.carry_out(statement)?;
         // The script's times count from the first record of the traffic, and from the end of each `until`.
         if matches!(statement.action, Action::Until(_) | Action::Command(Command::StartTraffic(_)))
-            && plans::has_totals(&self.wish.scenario)
+            && plans::has_totals(&self.play.scenario)
         {
             self.clock = Some(ScriptClock::start());
         }
@@ -217,7 +217,7 @@ impl RealPlayer<'_> {
     fn has_to_stop(&mut self, line: u32) -> bool {
         let mut stops = mem::take(&mut self.stops);
         if let Some(condition) = stops.look(&mut self.observer()) {
-            let text = self.wish.scenario.format_condition(&condition);
+            let text = self.play.scenario.format_condition(&condition);
             (self.say)(&format!("{line:4} stopped  {text}"));
         }
         self.stops = stops;
@@ -235,7 +235,7 @@ impl RealPlayer<'_> {
                 Ok(self.note(line, &template.source, end))
             }
             Action::Command(command) | Action::Reconfigure(command) => {
-                let text = self.wish.scenario.format_command(command);
+                let text = self.play.scenario.format_command(command);
                 (self.say)(&format!("{line:4}          {text}"));
                 Ok(match self.operate(command)? {
                     Deal::Done => true,
@@ -296,7 +296,7 @@ impl RealPlayer<'_> {
             return last;
         }
         set_work(Work::GoesOn)?;
-        let pause = if self.wish.settles { SETTLED_PAUSE } else { Duration::ZERO };
+        let pause = if self.play.settles { SETTLED_PAUSE } else { Duration::ZERO };
         wait_for(limit, || {
             thread::sleep(pause);
             last = self.look(condition);
@@ -307,7 +307,7 @@ impl RealPlayer<'_> {
     }
 
     fn until(&mut self, line: u32, condition: &Condition) -> LabResult<bool> {
-        let text = format!("until {}", self.wish.scenario.format_condition(condition));
+        let text = format!("until {}", self.play.scenario.format_condition(condition));
         // `resolve` has put what can be seen of these before them.
         if matches!(
             condition.claim,
@@ -339,12 +339,12 @@ impl RealPlayer<'_> {
                 return Ok(true);
             }
         }
-        let limit = if self.wish.scenario.group().is_some() || self.wish.scenario.has_sizes() {
+        let limit = if self.play.scenario.group().is_some() || self.play.scenario.has_sizes() {
             GROUP_PATIENCE
         } else {
             PATIENCE
         };
-        let limit = if self.wish.settles { SETTLED_PATIENCE } else { limit };
+        let limit = if self.play.settles { SETTLED_PATIENCE } else { limit };
         Ok(match self.watch(condition, limit)? {
             Sight::So => {
                 (self.say)(&format!("{line:4} reached  {text}"));
@@ -364,7 +364,7 @@ impl RealPlayer<'_> {
     }
 
     fn expect(&mut self, line: u32, condition: &Condition) -> LabResult<bool> {
-        let text = format!("expect {}", self.wish.scenario.format_condition(condition));
+        let text = format!("expect {}", self.play.scenario.format_condition(condition));
         let end = match self.watch(condition, GRACE)? {
             Sight::So => LineEnd::Holds,
             Sight::Hidden => LineEnd::Hidden,
@@ -385,13 +385,13 @@ impl RealPlayer<'_> {
             LineEnd::Impossible(why) => ("CAN'T", format!("   [{why}]")),
         };
         (self.say)(&format!("{line:4} {word:8} {text}{more}"));
-        let goes_on = !(end.is_last() || self.wish.settles && matches!(end, LineEnd::Differs(_)));
+        let goes_on = !(end.is_last() || self.play.settles && matches!(end, LineEnd::Differs(_)));
         self.played.lines.push((line, end));
         goes_on
     }
 
     fn is_fleeting(&self, line: u32, condition: &Condition) -> LabResult<bool> {
-        let PlayPlan { scenario, kafka, settles, .. } = self.wish;
+        let PlayPlan { scenario, kafka, settles, .. } = self.play;
         Ok(!settles && holds_briefly(scenario, *kafka, line, condition)?)
     }
 }

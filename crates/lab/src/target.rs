@@ -45,7 +45,7 @@ pub(crate) struct Target {
 
 /// The target of a scenario that has one.
 pub(crate) fn of(scenario: &Scenario) -> Option<Scenario> {
-    Some(Settings::NONE.target(scenario, &scenario.deployment().mirror.0?))
+    Some(Settings::NONE.target(scenario, &scenario.config().mirror?))
 }
 
 impl Target {

@@ -51,7 +51,7 @@ pub(crate) fn plugin(release: &Release, cache: &Path) -> LabResult<PathBuf> {
 }
 
 pub(crate) fn broker_settings(scenario: &Scenario) -> Vec<(String, String)> {
-    let own = &scenario.deployment().brokers;
+    let own = &scenario.config().broker_settings;
     let fixed = [
         ("remote.log.storage.system.enable", "true"),
         (
@@ -70,11 +70,11 @@ pub(crate) fn broker_settings(scenario: &Scenario) -> Vec<(String, String)> {
         ),
         (
             "remote.log.manager.task.interval.ms",
-            own.remote_log_task_interval.0.map(|it| it.to_string()),
+            own.remote_log_task_interval.map(|it| it.to_string()),
         ),
         (
             "follower.fetch.last.tiered.offset.enable",
-            own.fetches_last_tiered_offset.0.then(|| "true".to_owned()),
+            own.fetches_last_tiered_offset.then(|| "true".to_owned()),
         ),
         // With one batch per fetch, followers roll their segments where the leader does.
         ("replica.fetch.max.bytes", (!scenario.has_sizes()).then(|| "1".to_owned())),
@@ -85,7 +85,7 @@ pub(crate) fn broker_settings(scenario: &Scenario) -> Vec<(String, String)> {
 
 /// They take the place of earlier settings of the same name.
 pub(crate) fn topic_settings(scenario: &Scenario, topic: &TopicSetup) -> Vec<String> {
-    let Some(tiering) = scenario.deployment().tiering.0.get(&topic.name).filter(|it| it.is_enabled)
+    let Some(tiering) = scenario.config().tiering.get(&topic.name).filter(|it| it.is_enabled)
     else {
         return Vec::new();
     };

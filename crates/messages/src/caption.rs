@@ -226,7 +226,7 @@ pub fn position(lang: Lang, step: u32, of: u32, millis: u64) -> String {
     text!(lang, Position { step, of, time: &time(lang, millis) })
 }
 
-/// A refused wish with its reason, for the now line.
+/// A refused command with its reason, for the now line.
 #[must_use]
 pub fn not_done(lang: Lang, reason: &str) -> String {
     text!(lang, NotDone { reason })

@@ -39,9 +39,9 @@ impl Actor {
     }
 }
 
-fn wish(locale: &Locale, by: Key, command: &Command) -> String {
+fn command_sentence(locale: &Locale, by: Key, command: &Command) -> String {
     match command {
-        Command::OnTarget(command) => wish(locale, by, command),
+        Command::OnTarget(command) => command_sentence(locale, by, command),
         Command::Pair(command) => {
             text!(locale, RootAction { action: mirror::command(locale.lang, *command) })
         }
@@ -358,7 +358,9 @@ impl Locale {
     #[must_use]
     pub fn root_cause(&self, root: Root, command: Option<(Actor, &Command)>) -> String {
         match (root, command) {
-            (Root::Command(_), Some((actor, command))) => wish(self, actor.key(), command),
+            (Root::Command(_), Some((actor, command))) => {
+                command_sentence(self, actor.key(), command)
+            }
             (Root::Command(_) | Root::Time, _) => text!(self, RootTime),
             (Root::PreferredTask, _) => text!(self, RootPreferredTask),
             (Root::UncleanTask, _) => text!(self, RootUncleanTask),

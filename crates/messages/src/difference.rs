@@ -28,7 +28,6 @@ pub enum FateWord {
 
 /// What the producer was told.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-#[expect(clippy::manual_non_exhaustive, reason = "the hidden variant is in use")]
 pub enum AnswerWord {
     /// It was never sent.
     NotSent,

@@ -57,7 +57,7 @@ pub fn safe_order(cluster: &Cluster, lang: Lang) -> Option<String> {
 /// The processes of some controllers. A combined node has the id of its broker.
 fn names(cluster: &Cluster, voters: BrokerSet, lang: Lang) -> String {
     let locale = Locale::of(lang, cluster);
-    let name = |voter| match cluster.deployment().broker_of(cluster.config(), voter) {
+    let name = |voter| match cluster.config().broker_of(voter) {
         Some(broker) => text!(lang, MetadataNode { id: &locale.id(broker) }),
         None => locale.node(Node::Voter(voter)),
     };

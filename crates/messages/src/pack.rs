@@ -44,13 +44,13 @@ pub const VERSION: u32 = hash(hash(KEYS_HASH, LIBRARY), env!("CARGO_PKG_VERSION"
 const LIBRARY: &[u8] = include_bytes!("../../../scenarios/library.txt");
 
 /// Where the words of each language are kept, in the order of [`Lang::ALL`].
-struct Shelf([OnceLock<Vec<PackedText<'static>>>; 2]);
+struct Catalogs([OnceLock<Vec<PackedText<'static>>>; 2]);
 
-static SHELF: Shelf = Shelf::new();
+static CATALOGS: Catalogs = Catalogs::new();
 
-impl Shelf {
-    const fn new() -> Shelf {
-        Shelf([const { OnceLock::new() }; 2])
+impl Catalogs {
+    const fn new() -> Catalogs {
+        Catalogs([const { OnceLock::new() }; 2])
     }
 
     fn words(&self, lang: Lang) -> Option<&[PackedText<'static>]> {
@@ -73,12 +73,12 @@ impl Shelf {
     }
 }
 
-/// The shelf, with what is part of the program.
+/// The installed catalogs. An embedded one is loaded on first use.
 #[cfg_attr(not(feature = "embedded"), expect(unused_variables, reason = "nothing is part of it"))]
-fn shelf(lang: Lang) -> &'static Shelf {
+fn catalogs(lang: Lang) -> &'static Catalogs {
     #[cfg(feature = "embedded")]
-    SHELF.0[lang as usize].get_or_init(|| index(lang.pick(KO, EN)));
-    &SHELF
+    CATALOGS.0[lang as usize].get_or_init(|| index(lang.pick(KO, EN)));
+    &CATALOGS
 }
 
 /// Gives a language its words, for as long as the program runs. Does nothing where it has them.
@@ -86,13 +86,13 @@ fn shelf(lang: Lang) -> &'static Shelf {
 /// # Errors
 /// If `text` is not the language's file of words as this build has it.
 pub fn install(lang: Lang, text: String) -> Result<(), OtherWords> {
-    shelf(lang).install(lang, text)
+    catalogs(lang).install(lang, text)
 }
 
 /// Whether a language has its words.
 #[must_use]
 pub fn is_installed(lang: Lang) -> bool {
-    shelf(lang).words(lang).is_some()
+    catalogs(lang).words(lang).is_some()
 }
 
 /// A language's compiled catalog, for [`install`] in a program built without `embedded`.
@@ -110,7 +110,7 @@ pub fn write_for_pages(folder: &std::path::Path, lang: Lang) -> std::io::Result<
 
 /// What is said under a key, by its place among all. Without words it is `…`.
 pub(crate) fn entry(lang: Lang, index: usize) -> PackedText<'static> {
-    shelf(lang).entry(lang, index).unwrap_or(PackedText { what: "…", why: "" })
+    catalogs(lang).entry(lang, index).unwrap_or(PackedText { what: "…", why: "" })
 }
 
 /// A text that is not the words of this build.
@@ -137,35 +137,35 @@ mod tests {
 
     #[test]
     fn words_are_said_once_they_are_installed() {
-        let (shelf, label) = (Shelf::new(), Label::Language as usize);
+        let (catalogs, label) = (Catalogs::new(), Label::Language as usize);
         let consumed = Key::Consumed as usize;
-        assert_eq!(shelf.entry(Lang::Ko, label), None);
-        assert_eq!(shelf.install(Lang::Ko, KO.replace("언어", "말")), Err(OtherWords));
-        assert_eq!(shelf.install(Lang::Ko, EN.to_owned()), Err(OtherWords));
-        assert_eq!(shelf.entry(Lang::Ko, consumed), None);
-        assert_eq!(shelf.install(Lang::Ko, KO.to_owned()), Ok(()));
-        assert_eq!(shelf.entry(Lang::Ko, label), Some(PackedText { what: "언어", why: "" }));
-        let consumed = shelf.entry(Lang::Ko, consumed);
+        assert_eq!(catalogs.entry(Lang::Ko, label), None);
+        assert_eq!(catalogs.install(Lang::Ko, KO.replace("언어", "말")), Err(OtherWords));
+        assert_eq!(catalogs.install(Lang::Ko, EN.to_owned()), Err(OtherWords));
+        assert_eq!(catalogs.entry(Lang::Ko, consumed), None);
+        assert_eq!(catalogs.install(Lang::Ko, KO.to_owned()), Ok(()));
+        assert_eq!(catalogs.entry(Lang::Ko, label), Some(PackedText { what: "언어", why: "" }));
+        let consumed = catalogs.entry(Lang::Ko, consumed);
         assert!(consumed.is_some_and(|entry| entry.why.starts_with("브로커 {1b}")));
-        assert_eq!(shelf.words(Lang::En), None);
-        assert_eq!(shelf.entry(Lang::Ko, usize::MAX), None);
+        assert_eq!(catalogs.words(Lang::En), None);
+        assert_eq!(catalogs.entry(Lang::Ko, usize::MAX), None);
     }
 
     #[test]
     fn the_common_catalog_lacks_only_the_texts_of_my_cluster() {
-        let shelf = Shelf::new();
+        let catalogs = Catalogs::new();
         let common = highwater_catalog::catalog::without_cluster_texts("en", catalog(Lang::En));
-        assert_eq!(shelf.install(Lang::En, common), Ok(()));
-        let text = |key| shelf.entry(Lang::En, key as usize).unwrap().what;
+        assert_eq!(catalogs.install(Lang::En, common), Ok(()));
+        let text = |key| catalogs.entry(Lang::En, key as usize).unwrap().what;
         assert_eq!([Key::LogsStrayLog, Key::TradeUndecided].map(text), ["", "undecided"]);
     }
 
     #[test]
     fn a_language_keeps_its_words() {
-        let shelf = Shelf::new();
-        assert_eq!(shelf.install(Lang::En, EN.to_owned()), Ok(()));
-        assert_eq!(shelf.install(Lang::En, "anything".to_owned()), Ok(()));
-        let entry = shelf.entry(Lang::En, Label::Language as usize);
+        let catalogs = Catalogs::new();
+        assert_eq!(catalogs.install(Lang::En, EN.to_owned()), Ok(()));
+        assert_eq!(catalogs.install(Lang::En, "anything".to_owned()), Ok(()));
+        let entry = catalogs.entry(Lang::En, Label::Language as usize);
         assert_eq!(entry.map(|entry| entry.what), Some("Language"));
     }
 
@@ -184,10 +184,10 @@ mod tests {
         let edited = format!("{packed}\n")
             .replace(Label::LibraryTitles.text(Lang::En), "A | B")
             .replace("Language\n", "Locale\n");
-        let shelf = Shelf::new();
-        assert_eq!(shelf.install(Lang::En, edited.clone()), Err(OtherWords));
-        assert_eq!(shelf.install(Lang::En, edited.clone() + &checksum("en", &edited)), Ok(()));
-        let text = |label| shelf.entry(Lang::En, label as usize).unwrap().what;
+        let catalogs = Catalogs::new();
+        assert_eq!(catalogs.install(Lang::En, edited.clone()), Err(OtherWords));
+        assert_eq!(catalogs.install(Lang::En, edited.clone() + &checksum("en", &edited)), Ok(()));
+        let text = |label| catalogs.entry(Lang::En, label as usize).unwrap().what;
         assert_eq!([Label::LibraryTitles, Label::Language].map(text), ["A | B", "Locale"]);
     }
 }

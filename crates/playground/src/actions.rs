@@ -217,7 +217,7 @@ pub fn menu_label(command: &Command, lang: Lang) -> Option<String> {
 
 /// What can be done to a broker's machine now.
 fn host_actions(cluster: &Cluster, id: BrokerId) -> impl Iterator<Item = HostAction> {
-    let last_dir = cluster.deployment().log_dirs;
+    let last_dir = cluster.config().log_dirs;
     let throttle = match traffic_plan(cluster).and_then(|it| it.bytes) {
         _ if cluster.hosts().is_throttled(id) => HostAction::Throttle(None),
         Some(rate) => HostAction::Limit(
@@ -256,7 +256,7 @@ pub fn client_menu(cluster: &Cluster, lang: Lang) -> Vec<MenuItem> {
 /// The commands for racks, group members and controllers that the cluster accepts now, with their labels.
 pub(crate) fn client_commands(cluster: &Cluster, lang: Lang) -> Vec<(String, Command)> {
     let mut actions = Vec::new();
-    for (rack, name) in cluster.deployment().distinct_racks() {
+    for (rack, name) in cluster.config().distinct_racks() {
         let from = StartAt::Edge(LogEdge::Earliest);
         let command =
             Command::ConsumeInRack(PartitionId(0), from, Isolation::ReadUncommitted, rack);

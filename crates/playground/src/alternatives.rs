@@ -19,7 +19,7 @@ pub fn alternatives(
         Some(_) => KafkaVersion::common().collect(),
         None => Generation::ALL.into_iter().rev().map(Into::into).collect(),
     };
-    versions.retain(|it| !(it.uses_zookeeper() && run.last().deployment().is_combined));
+    versions.retain(|it| !(it.uses_zookeeper() && run.last().config().is_combined));
     let candidates = [usual]
         .into_iter()
         .chain(versions.into_iter().map(|it| now.with_kafka(it)))

@@ -1,11 +1,11 @@
 //! The line below each control: what its value buys, and what it costs.
 
+use crate::recommendation::down_until_writes_stop;
 use highwater_assessment::outcome::ack_latency;
 use highwater_messages::{Lang, tradeoffs as words};
 use highwater_protocol::leader::effective_min_isr;
 use highwater_protocol::produce::Acks;
 use highwater_scenario::Settings;
-use highwater_storyboard::remedies::down_until_writes_stop;
 use highwater_trials::comparison::FailureScenario;
 use highwater_trials::grid::slider_position;
 

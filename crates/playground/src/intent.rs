@@ -60,7 +60,7 @@ pub enum Menu {
 
 /// What a reader wants of the search for the least that must go wrong.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum SearchWish {
+pub enum SearchIntent {
     /// Another question, by its index.
     Question(usize),
     /// Another number of faults.
@@ -224,7 +224,7 @@ pub enum Intent {
     /// The address has changed.
     Address(String),
     /// Something about the search for the least that must go wrong.
-    Search(SearchWish),
+    Search(SearchIntent),
     /// Search for what the map or the lab says, as they write it.
     SearchFor(String),
     /// Pause, and open the Share dialog.
@@ -253,7 +253,7 @@ impl Intent {
                 | Intent::Incident(..)
                 | Intent::Act(_)
                 | Intent::ActOnPair(_)
-                | Intent::Search(SearchWish::Worst)
+                | Intent::Search(SearchIntent::Worst)
         )
     }
 

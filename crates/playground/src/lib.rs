@@ -3,7 +3,6 @@
 //! This crate is internal to Highwater.
 
 pub mod actions;
-pub mod advice;
 pub mod alternatives;
 pub mod axis;
 pub mod caption;
@@ -17,7 +16,7 @@ pub mod milestones;
 pub mod operations;
 pub mod pair;
 pub mod playback;
-pub mod prevention;
+pub mod recommendation;
 pub mod runs;
 pub mod shape;
 pub mod status;

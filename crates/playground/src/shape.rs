@@ -12,7 +12,7 @@ pub fn summary(cluster: &Cluster, lang: Lang) -> String {
         1 => words::one_broker(lang),
         count => words::brokers(lang, count),
     };
-    let size: u64 = cluster.deployment().capacity.0.preloads.values().sum();
+    let size: u64 = cluster.config().capacity.preloads.values().sum();
     let partitions = match user_partitions(cluster).count() {
         _ if size > 0 => highwater_messages::capacity::size(size),
         1 => words::one_partition(lang),
@@ -30,7 +30,7 @@ pub fn controllers_hint(cluster: &Cluster, lang: Lang) -> String {
         Some(majority) => words::quorum_hint(lang, majority, count),
         None => words::always_up_hint(lang),
     }];
-    sentences.extend(cluster.deployment().is_combined.then(|| words::combined_hint(lang)));
+    sentences.extend(cluster.config().is_combined.then(|| words::combined_hint(lang)));
     if cluster.kafka().uses_zookeeper() && count > 0 {
         sentences.push(words::zookeeper_hint(lang));
     }
@@ -40,11 +40,11 @@ pub fn controllers_hint(cluster: &Cluster, lang: Lang) -> String {
 /// Where the controllers of a cluster with racks are.
 #[must_use]
 pub fn controller_racks(cluster: &Cluster, lang: Lang) -> Option<String> {
-    let deployment = cluster.deployment();
-    deployment.racks.first()?;
+    let config = cluster.config();
+    config.racks.first()?;
     let voters = cluster.voters().iter().map(|it| Node::Voter(it.voter.id));
-    let racks = voters.filter_map(|it| deployment.rack_of(&cluster.config().brokers, it));
-    let names: Vec<&str> = racks.map(|rack| deployment.rack_name(rack)).collect();
+    let racks = voters.filter_map(|it| config.rack_of(it));
+    let names: Vec<&str> = racks.map(|rack| config.rack_name(rack)).collect();
     if names.is_empty() {
         return Some(words::controller_outside(lang));
     }

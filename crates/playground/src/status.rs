@@ -256,7 +256,7 @@ fn lacks_keys(cluster: &Cluster, id: PartitionId) -> bool {
     cluster
         .config()
         .partition(id)
-        .is_some_and(|(topic, _)| check_key(topic.retention.0.policy, false).is_err())
+        .is_some_and(|(topic, _)| check_key(topic.retention.policy, false).is_err())
 }
 
 /// A broker answers the requests of one connection in order, whichever partition they are for.
@@ -332,14 +332,14 @@ fn reassignment(cluster: &Cluster) -> Option<StatusLine> {
 fn under_replicated(cluster: &Cluster, partition: PartitionId) -> Option<StatusLine> {
     let state = cluster.registration(partition).filter(|it| it.isr.len() < it.replicas.len())?;
     let (isr, replicas) = (state.isr.len(), state.replicas.len());
-    let rack = |id: &_| cluster.deployment().rack_of_broker(&cluster.config().brokers, *id);
+    let rack = |id: &_| cluster.config().rack_of_broker(*id);
     let first = rack(state.isr.first()?);
     let is_in_one_rack = state.isr.iter().all(|it| rack(it) == first)
         && state.replicas.iter().any(|it| rack(it) != first);
     let why = match first {
         _ if isr == 1 => Some(Status::OneCopy(partition)),
         Some(rack) if is_in_one_rack => {
-            Some(Status::OneRack(partition, cluster.deployment().rack_name(rack).to_owned()))
+            Some(Status::OneRack(partition, cluster.config().rack_name(rack).to_owned()))
         }
         _ => (isr == usize::from(cluster.min_insync_replicas(partition)))
             .then_some(Status::AtMinimum(partition)),

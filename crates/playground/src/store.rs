@@ -53,7 +53,7 @@ use crate::intent::{Menu, Panel, Partitions, StepMode};
 use crate::playback::{Motion, Playback};
 use crate::runs::Runs;
 use crate::steps::{Step, first_link};
-pub use asking::{COMPARE, Inquiry, Slot, Wish};
+pub use asking::{COMPARE, Inquiry, Slot, Wanted};
 pub use cells::Cells;
 pub use choices::{Choices, Source};
 pub use derived::Derived;
@@ -71,7 +71,7 @@ pub use stress::Stress;
 /// Something to tell the reader besides the run itself.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum Notice {
-    /// A wish was refused, for this reason.
+    /// An intent was refused, for this reason.
     Refused(highwater_engine::Refusal),
     /// An action in the past has replaced the later ones.
     ActionsDropped,

@@ -6,7 +6,7 @@ use highwater_assessment::assessment::{Assessment, Measure, Unit};
 use highwater_assessment::assumptions::Assumption;
 use highwater_assessment::comparison::{Comparison, Risk};
 use highwater_messages::Lang::En;
-use highwater_playground::advice::recommend;
+use highwater_playground::recommendation::recommend;
 use highwater_playground::status::{Status, StatusLine};
 use highwater_playground::strip;
 use highwater_protocol::produce::Acks;

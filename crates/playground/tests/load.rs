@@ -275,7 +275,11 @@ fn a_lost_disk_without_a_replica_is_no_gain() {
                 stop 2 crash\nreplace-disk 2\nwait 30s\nstart 2\nwait 15s\n";
     let link = Link { slug: OWN_TEXT.to_owned(), text: Some(text.into()), ..Link::default() };
     let store = open(&link.write(), [set("rf=2")]);
-    assert_eq!(store.timeline().user_actions().len(), 1, "the run waits for the other one's rebuild");
+    assert_eq!(
+        store.timeline().user_actions().len(),
+        1,
+        "the run waits for the other one's rebuild"
+    );
     assert!(
         store.runs().change().unwrap().comparison.not_comparable.is_some(),
         "{}",

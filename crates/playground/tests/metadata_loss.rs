@@ -6,8 +6,8 @@ use highwater_assessment::assessment::{Assessment, Severity};
 use highwater_assessment::notices;
 use highwater_messages::Lang::En;
 use highwater_messages::Locale;
-use highwater_playground::advice;
 use highwater_playground::intent::Intent;
+use highwater_playground::recommendation;
 use highwater_scenario::failures::Failure;
 use highwater_scenario::model::Scenario;
 use highwater_scenario::sweep::Position;
@@ -74,7 +74,10 @@ fn a_survived_race_gets_the_order_of_starts_and_no_better_setting() {
     );
     assert!(caveats::of_grid(&run, &[assessment], En).concat().contains("one at a time"));
     let play = |settings: &Settings| Assessment::play(&scenario, *settings).ok();
-    assert_eq!(advice::recommend(&scenario, &Settings::NONE, play, En).unwrap().change, None);
+    assert_eq!(
+        recommendation::recommend(&scenario, &Settings::NONE, play, En).unwrap().change,
+        None
+    );
 }
 
 #[test]

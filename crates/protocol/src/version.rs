@@ -9,7 +9,6 @@ mod rules;
 mod tools;
 
 use std::fmt;
-use std::hash::{Hash, Hasher};
 use std::sync::LazyLock;
 
 #[doc(hidden)]
@@ -27,7 +26,7 @@ use crate::lag::Millis;
 const RULE_BYTES: usize = Rule::ALL.len().div_ceil(8);
 
 /// A release with its metadata mode and features, or a [`Generation`].
-#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+#[derive(Clone, Copy, PartialEq, Hash, Eq, PartialOrd, Ord)]
 pub struct KafkaVersion {
     /// For a release, the nearest one.
     generation: Generation,
@@ -37,23 +36,6 @@ pub struct KafkaVersion {
     rules: [u8; RULE_BYTES],
     /// By how many releases the finalized level is older than the release.
     levels_behind: u8,
-}
-
-/// The rules after these follow from the release, its mode and its level.
-const HASHED_RULES: usize = Rule::CommitAfterReset as usize + 1;
-
-/// The default level and later rules add nothing to the hash, so released runs keep their digests.
-impl Hash for KafkaVersion {
-    fn hash<H: Hasher>(&self, state: &mut H) {
-        let mut rules = self.rules;
-        for later in HASHED_RULES..Rule::ALL.len() {
-            rules[later / 8] &= !(1 << (later % 8));
-        }
-        (self.generation, self.release, &rules[..HASHED_RULES.div_ceil(8)]).hash(state);
-        if self.levels_behind > 0 {
-            self.levels_behind.hash(state);
-        }
-    }
 }
 
 /// Why there is no such version.

@@ -125,7 +125,7 @@ fn explored(config: &ClusterConfig, acks: Option<Acks>) -> MapPlace {
     let topic = config.topics.first();
     let replicas = topic.and_then(|topic| topic.assignments.first()).map_or(1, |r| r.len());
     MapPlace {
-        generation: config.generation,
+        generation: config.kafka.generation(),
         unclean: topic.map_or(UncleanElection::Disabled, |topic| config.unclean(topic)),
         acks: acks.unwrap_or(Acks::All),
         // There are no more than there are brokers.

@@ -75,7 +75,7 @@ impl Invariants {
             | Command::SetMinInsyncReplicas(..) => cluster.kafka().has_elr(),
             // On a combined node these also hit the broker.
             Command::StopController(_, Stop::PowerCut) | Command::ReplaceControllerDisk(_) => {
-                cluster.deployment().is_combined
+                cluster.config().is_combined
             }
             _ => kind_of(command).1 == Family::Destructive,
         };

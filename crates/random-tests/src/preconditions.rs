@@ -58,12 +58,12 @@ fn has_unfinished_removal(voters: &[&Voter]) -> bool {
 /// Whether a group's settings let it finish. They may not if its consumers can't join or exit whenever they are
 /// started, or if one poll takes longer than `max.poll.interval.ms` and is repeated for ever.
 pub(crate) fn group_can_finish(cluster: &Cluster, group: GroupStatus<'_>) -> bool {
-    let (config, poison) = (group.config(), group.config().poison.0);
+    let (config, poison) = (group.config(), group.config().poison);
     let ends = group.partitions().filter_map(|id| Some(cluster.acting_leader(id)?.log.end().0));
     let attempts = ends.map(|end| end + poison.retries).sum::<u32>();
     let is_too_slow = config.queue.is_none()
         && Millis::from(attempts + 1) * config.each >= config.max_poll_interval
         || group.partitions().any(|id| group.read_limit(id) == Some(ReadLimit::PollInterval));
-    let exits = config.never_resets.0 || (poison.at.is_some() && !poison.is_put_aside);
+    let exits = config.never_resets || (poison.at.is_some() && !poison.is_put_aside);
     !is_too_slow && !exits && group.can_be_joined()
 }

@@ -13,7 +13,7 @@ pub(crate) fn topic_of(cluster: &Cluster, partition: PartitionId) -> PartitionId
 /// Whether the topic is compacted. Its records then need keys.
 pub(crate) fn is_compacted(cluster: &Cluster, partition: PartitionId) -> bool {
     let topic = cluster.config().partition(partition);
-    topic.is_some_and(|(topic, _)| topic.retention.0.policy != CleanupPolicy::Delete)
+    topic.is_some_and(|(topic, _)| topic.retention.policy != CleanupPolicy::Delete)
 }
 
 /// Whether a record is data, and either in no transaction or in a committed one.

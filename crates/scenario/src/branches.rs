@@ -101,7 +101,12 @@ impl Branches {
     }
 
     /// Adds a branch that a command begins, and returns its number.
-    pub(crate) fn begin(&mut self, origin: Origin, action: UserAction, end: Option<usize>) -> BranchId {
+    pub(crate) fn begin(
+        &mut self,
+        origin: Origin,
+        action: UserAction,
+        end: Option<usize>,
+    ) -> BranchId {
         // What the parent went through only later is not part of this branch.
         let mut before = self.all[origin.parent.0].last;
         while 0 < before && origin.position <= self.actions[before - 1].0.position {

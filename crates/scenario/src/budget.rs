@@ -165,7 +165,7 @@ impl Exhaustion {
         let limit = reached_limit(clusters).unwrap_or(RunLimit::Steps);
         let expense = if traffic.is_full && !active.has_sizes() || traffic.has_single_records() {
             Expense::TrafficInRecords
-        } else if active.deployment().capacity.0.fast_forward != FastForward::Full {
+        } else if active.config().capacity.fast_forward != FastForward::Full {
             Expense::Setting
         } else if SKIPPED_MAX <= active.now() {
             Expense::Length

@@ -1,15 +1,47 @@
-//! Decodes a scenario file the way editors save it.
+//! Reads a scenario file the way editors save it.
 
-pub use highwater_input::DecodeError;
-use highwater_input::{has_only_colours, is_fence, is_noise, is_prompt, strip_colours};
+use std::fmt;
 
-/// The text of a UTF-8 or UTF-16 file with `\n` line endings and without colour codes. Markdown fences become empty lines,
-/// and so do prompts and log output before the first statement, and a bare prompt at the end.
+use highwater_input::{has_only_colours, is_fence, is_noise, is_prompt, normalize, strip_colours};
+
+use crate::parse::statement_end;
+
+/// A statement has bytes that can't be decoded.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub struct DecodeError {
+    /// The line of the first such byte, from 1.
+    pub line: usize,
+    /// Its column in characters, from 1.
+    pub column: usize,
+}
+
+impl fmt::Display for DecodeError {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        let DecodeError { line, column } = self;
+        write!(
+            f,
+            "{line}:{column}: the file is not UTF-8, or UTF-16 with a byte order mark; save it as UTF-8"
+        )
+    }
+}
+
+impl std::error::Error for DecodeError {}
+
+/// The text of a file, after [`clean`].
 ///
 /// # Errors
-/// The position of the first invalid byte.
+/// Those of [`clean`].
 pub fn decode(bytes: &[u8]) -> Result<String, DecodeError> {
-    let text = highwater_input::decode(bytes)?;
+    clean(&highwater_input::decode(bytes))
+}
+
+/// A decoded file with `\n` line endings and without colour codes. Markdown fences become empty lines, and so do prompts
+/// and log output before the first statement, and a bare prompt at the end.
+///
+/// # Errors
+/// The position of the first U+FFFD or NUL outside a comment. UTF-16 without a mark has a NUL beside each ASCII character.
+pub fn clean(text: &str) -> Result<String, DecodeError> {
+    let text = normalize(text);
     let lines: Vec<_> = text
         .split_inclusive('\n')
         .map(|line| if has_only_colours(line) { strip_colours(line) } else { line.into() })
@@ -22,7 +54,16 @@ pub fn decode(bytes: &[u8]) -> Result<String, DecodeError> {
         let is_around = index < first && is_noise(line) || index > last && is_bare_prompt;
         if is_fence(line) || is_around && !line.trim_start().starts_with('#') { "\n" } else { line }
     });
-    Ok(kept.collect())
+    let text: String = kept.collect();
+    for (line, content) in (1..).zip(text.lines()) {
+        let invalid = content.chars().position(|c| c == '\0' || c == char::REPLACEMENT_CHARACTER);
+        if let Some(before) =
+            invalid.filter(|at| statement_end(content).is_none_or(|end| *at < end))
+        {
+            return Err(DecodeError { line, column: before + 1 });
+        }
+    }
+    Ok(text)
 }
 
 /// Whether the first word could be that of a statement.

@@ -1,6 +1,5 @@
 //! The playground's failures: the files of `scenarios/playground/`. Each can be played on any cluster.
 
-use std::rc::Rc;
 use std::sync::OnceLock;
 
 use crate::model::Scenario;
@@ -145,18 +144,16 @@ impl Failure {
     #[must_use]
     pub fn on(self, cluster: &Scenario) -> Scenario {
         let mut own = self.scenario();
-        let mut deployment = cluster.deployment().clone();
-        if deployment.racks.is_empty() {
-            deployment.racks.clone_from(&own.deployment().racks);
+        let mut cluster = Scenario { controls: own.controls.clone(), ..cluster.clone() };
+        if cluster.config.racks.is_empty() {
+            cluster.config.racks.clone_from(&own.config.racks);
         }
-        let (controls, deployment) = (own.controls.clone(), Rc::new(deployment));
-        let cluster = Scenario { controls, deployment, ..cluster.clone() };
         let first = if self == Failure::ZONE_LOST {
             placement(&cluster, &Settings::NONE).first().copied()
         } else {
-            cluster.brokers.first().copied()
+            cluster.config.brokers.first().copied()
         };
-        let zone = first.and_then(|id| cluster.deployment.rack_of_broker(&cluster.brokers, id));
+        let zone = first.and_then(|id| cluster.config.rack_of_broker(id));
 
         for statement in &mut own.script {
             if let Action::Template(template) = &mut statement.action {

@@ -53,7 +53,6 @@ impl Scenario {
         let mut actions = self.script.iter().map(|statement| &statement.action);
         a == b
             || self.explicit_config(a) == self.explicit_config(b)
-                && a.deployment(self) == b.deployment(self)
                 && actions.all(|action| a.command_of(action) == b.command_of(action))
     }
 
@@ -84,14 +83,12 @@ impl Settings {
         });
         let brokers = replication_factor.unwrap_or(0).max(own.brokers.len() as u8);
         let differs = |setting: Setting, value| match setting.row().field {
-            Field::Deployment(get, _) => value != get(scenario.deployment()),
+            Field::Cluster(get, _) => value != get(scenario.config()),
             Field::Mirror(get, _) => {
-                scenario.deployment().mirror.0.is_some_and(|it| get(&it) != Some(value))
+                scenario.config().mirror.is_some_and(|it| get(&it) != Some(value))
             }
-            Field::Log(_) => {
-                self.deployment(scenario) != self.with(setting, None).deployment(scenario)
-            }
-            _ if setting == Setting::Client => self.client() != scenario.deployment().client,
+            Field::Log(_) => self.config(scenario) != self.with(setting, None).config(scenario),
+            _ if setting == Setting::Client => self.client() != scenario.config().client,
             _ => true,
         };
         let settings =

@@ -39,7 +39,8 @@ pub fn write(source: &str, timeline: &Timeline) -> Option<String> {
     let (mut writer, from) = Writer::up_to(source, timeline, actions[first].position, usize::MAX);
     if timeline.is_live() {
         writer.lines.push(format!("wait {}", duration(AFTERMATH_MS)));
-    } else if actions.last().is_some_and(|action| matches!(action.kind, UserActionKind::Advance(_))) {
+    } else if actions.last().is_some_and(|action| matches!(action.kind, UserActionKind::Advance(_)))
+    {
         writer.wait(from, timeline.len());
     }
     writer.finish()
@@ -256,9 +257,11 @@ impl<'a> Writer<'a> {
         let line = self.timeline.model().format_command(command);
         let mut words: Vec<String> = line.split(' ').map(str::to_owned).collect();
         for word in words.iter_mut().skip(1).take(broker_arguments) {
-            if let Some(name) = word.parse().ok().and_then(|id| {
-                self.name((site, state), command, state.deployment().node_ids.find(id)?)
-            }) {
+            if let Some(name) = word
+                .parse()
+                .ok()
+                .and_then(|id| self.name((site, state), command, state.config().node_ids.find(id)?))
+            {
                 *word = name;
             }
         }

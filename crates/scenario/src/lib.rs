@@ -54,7 +54,7 @@ pub mod sweep;
 pub mod timeline;
 mod timings;
 
-pub use branches::{BranchId, BranchInfo, UserAction, UserActionKind, Origin};
+pub use branches::{BranchId, BranchInfo, Origin, UserAction, UserActionKind};
 pub use deviation::{Deviation, DeviationKind};
 pub use differences::{Difference, differences};
 pub use error::{Alternative, Kind, Mistake, Problem, ScenarioError};

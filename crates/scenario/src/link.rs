@@ -18,9 +18,9 @@
 //! assert!(timeline.time_at(position) <= 5);
 //! ```
 
+mod actions;
 #[doc(hidden)]
 pub mod compression;
-mod actions;
 mod percent;
 mod settings;
 mod steps;
@@ -282,7 +282,9 @@ impl Link {
         self.notes.extend(note);
         // A place that Highwater wrote is not reported, because a corrected run may end a little sooner.
         let end = Place::Time(timeline.last().now());
-        if let Some(at @ Place::Time(_)) = self.at.filter(|at| end.time() < at.time() && !timeline.is_live()) {
+        if let Some(at @ Place::Time(_)) =
+            self.at.filter(|at| end.time() < at.time() && !timeline.is_live())
+        {
             self.notes.push(Note::of_value("at", &at.to_string(), &end.to_string()));
         }
         Ok((timeline, position))
@@ -348,7 +350,10 @@ mod tests {
         let link = Link::read("two-crashes?gen=kip101&at=5");
         let overrides = Settings::of_generation(Generation::Kip101);
         let slug = "two-crashes".to_owned();
-        assert_eq!(link, Link { slug, settings: overrides, at: Some(Place::Position(5)), ..Link::default() });
+        assert_eq!(
+            link,
+            Link { slug, settings: overrides, at: Some(Place::Position(5)), ..Link::default() }
+        );
         let wrong = ["gen=zz", "rf=12", "at=-1", "unclean", "x=1", "text=%E0%A4%A", "=", "at=99x"];
         let link = Link::read(&format!("two-crashes?{}&&at=0", wrong.join("&")));
         assert_eq!(link.notes, wrong.map(Note::left_out));

@@ -1,7 +1,5 @@
 //! When slow traffic in records gets sizes. Without them each record is simulated, which shows more and ends sooner.
 
-use std::rc::Rc;
-
 use highwater_engine::Command;
 use highwater_engine::capacity::Limit;
 use highwater_engine::command::ProducerCommand;
@@ -31,8 +29,8 @@ impl Scenario {
     /// This scenario with sizes for all traffic, and with every kind of skip.
     pub(crate) fn as_long_run(&self) -> Scenario {
         let mut long = self.clone();
-        let capacity = &mut Rc::make_mut(&mut long.deployment).capacity.0;
-        (capacity.sizes_all_traffic.0, capacity.is_long_run.0) = (true, true);
+        let capacity = &mut long.config.capacity;
+        (capacity.sizes_all_traffic, capacity.is_long_run) = (true, true);
         long
     }
 
@@ -66,7 +64,7 @@ impl Scenario {
         let commands = || self.script.iter().filter_map(|statement| statement.action.command());
         let plans = commands().filter_map(Command::traffic_plan).filter(|plan| !plan.needs_sizes());
         let Some(rate) = plans.map(|plan| plan.byte_rate()).max() else { return false };
-        let capacity = &self.deployment.capacity.0;
+        let capacity = &self.config.capacity;
         let at_start = capacity.limits.iter().map(|(limit, bytes)| (*limit, *bytes));
         let later = commands().filter_map(|command| match command {
             Command::Host(_, HostAction::Limit(limit, Some(value))) => Some((*limit, value.bytes)),

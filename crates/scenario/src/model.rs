@@ -7,8 +7,8 @@ mod build;
 use std::rc::Rc;
 
 use highwater_engine::command::{Command, ProducerCommand};
+use highwater_engine::config::ClusterConfig;
 use highwater_engine::config::{Controllers, PartitionId, Preload, Timings};
-use highwater_engine::deployment::Deployment;
 use highwater_engine::group::GroupConfig;
 use highwater_engine::table::SmallSet;
 use highwater_protocol::node_ids::NodeIds;
@@ -72,18 +72,13 @@ pub struct Scenario {
     pub(crate) details: Vec<Detail>,
     pub(crate) moment_edits: Vec<MomentEdit>,
     pub(crate) is_own_cluster: bool,
-    pub(crate) generation: Generation,
-    pub(crate) brokers: Vec<BrokerId>,
-    pub(crate) controllers: Controllers,
+    /// Its `topics` are empty, since their replicas depend on the settings of a run.
+    pub(crate) config: ClusterConfig,
     /// The seed of Kafka's replica placer; `None` for round-robin assignment.
     pub(crate) placement: Option<u32>,
-    pub(crate) deployment: Rc<Deployment>,
-    pub(crate) timings: Timings,
     /// The timings that the text sets to their default. They keep that value under other versions and clients.
     pub(crate) kept_timings: SmallSet<Setting>,
     pub(crate) topics: Vec<TopicSetup>,
-    pub(crate) group: Option<GroupConfig>,
-    pub(crate) preloads: Vec<Preload>,
     pub(crate) script: Vec<Statement>,
 }
 
@@ -108,7 +103,7 @@ impl Scenario {
         /// What it is about, in a few sentences.
         about: &Text = &it.about;
         /// The generation that it was written for, or that spans its release.
-        generation: Generation = it.generation;
+        generation: Generation = it.config.kafka.generation();
         /// What it compares: two values of one setting.
         contrast: Option<[Settings; 2]> = it.contrast;
     }
@@ -134,7 +129,7 @@ impl Scenario {
 impl Scenario {
     getters! { it;
         /// The version that it was written for.
-        kafka: KafkaVersion = it.deployment.kafka.unwrap_or(it.generation.into());
+        kafka: KafkaVersion = it.config.kafka;
         /// The settings that a figure shows controls for.
         controls: &[Setting] = &it.controls;
         /// What a figure leaves out.
@@ -150,21 +145,21 @@ impl Scenario {
         /// Whether the playground plays its failures on this cluster.
         is_own_cluster: bool = it.is_own_cluster;
         /// The brokers, ascending.
-        brokers: &[BrokerId] = &it.brokers;
+        brokers: &[BrokerId] = &it.config.brokers;
         /// Their `node.id`.
-        node_ids: &NodeIds = &it.deployment.node_ids;
+        node_ids: &NodeIds = &it.config.node_ids;
         /// The size of the controller quorum.
-        controllers: Controllers = it.controllers;
-        /// Racks, process roles, log directories and the brokers' configuration.
-        deployment: &Deployment = &it.deployment;
+        controllers: Controllers = it.config.controllers;
+        /// The cluster's configuration, without its topics.
+        config: &ClusterConfig = &it.config;
         /// The timings under its own generation.
-        timings: &Timings = &it.timings;
+        timings: &Timings = &it.config.timings;
         /// The topics.
         topics: &[TopicSetup] = &it.topics;
         /// The consumer group.
-        group: Option<GroupConfig> = it.group;
+        group: Option<GroupConfig> = it.config.group;
         /// What the logs hold at the start.
-        preloads: &[Preload] = &it.preloads;
+        preloads: &[Preload] = &it.config.preloads;
         /// What is done, in order.
         script: &[Statement] = &it.script;
         /// Whether there is no script.
@@ -174,8 +169,8 @@ impl Scenario {
     /// Whether a preload or some traffic has a size.
     #[must_use]
     pub fn has_sizes(&self) -> bool {
-        !self.deployment.capacity.0.preloads.is_empty()
-            || self.deployment.capacity.0.sizes_all_traffic.0
+        !self.config.capacity.preloads.is_empty()
+            || self.config.capacity.sizes_all_traffic
             || self.limits_slow_traffic()
             || self
                 .script
@@ -188,7 +183,7 @@ impl Scenario {
         let sets_client = |it: &Statement| {
             matches!(it.action.command(), Some(Command::Producer(ProducerCommand::SetClient(_))))
         };
-        self.deployment.client.is_some() || self.script.iter().any(sets_client)
+        self.config.client.is_some() || self.script.iter().any(sets_client)
     }
 
     pub(crate) fn mark_user_actions_after(&mut self, line: u32) {
@@ -214,7 +209,7 @@ impl Scenario {
     pub fn must_name(&self, id: PartitionId) -> bool {
         own_partitions(&self.topics) != 1
             || self.partition(id).is_some_and(|(topic, _)| topic.is_created_later())
-            || self.group.is_some_and(|group| group.offsets == id)
+            || self.config.group.is_some_and(|group| group.offsets == id)
     }
 
     /// The topic and partition number of a partition.

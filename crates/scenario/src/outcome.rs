@@ -301,7 +301,7 @@ impl RunOutcome {
 }
 
 pub(crate) fn holds_offsets(cluster: &Cluster, partition: PartitionId) -> bool {
-    cluster.config().group.0.is_some_and(|group| group.offsets == partition)
+    cluster.config().group.is_some_and(|group| group.offsets == partition)
 }
 
 /// Every partition but that of `__consumer_offsets`.

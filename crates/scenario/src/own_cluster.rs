@@ -6,8 +6,6 @@ mod load;
 mod shape;
 mod sites;
 
-use std::rc::Rc;
-
 use highwater_engine::Command;
 use highwater_engine::application::ApplicationCommand;
 use highwater_engine::config::{Controllers, PartitionId};
@@ -90,7 +88,7 @@ impl Scenario {
         let is_own = self.is_own_cluster || Failure::named(&self.slug).is_some();
         let others = self.topics.iter().skip(1);
         is_own
-            && (self.preloads.is_empty() || Load::of(self).is_some())
+            && (self.config.preloads.is_empty() || Load::of(self).is_some())
             && self.topics.first().is_some_and(|topic| *topic.name != *OFFSETS_TOPIC)
             && others
                 .into_iter()
@@ -140,12 +138,10 @@ impl Scenario {
             }
             Some(ClusterChange::Consumers(count)) => {
                 settings = settings.with(Setting::Consumers, None);
-                new.group.get_or_insert_with(default_group).consumers = count;
+                new.config.group.get_or_insert_with(default_group).consumers = count;
             }
             Some(ClusterChange::Sites(layout)) => layout.apply(&mut new),
-            Some(ClusterChange::RackDelay(ms)) => {
-                Rc::make_mut(&mut new.deployment).rack_delay.0 = ms
-            }
+            Some(ClusterChange::RackDelay(ms)) => new.config.rack_delay = ms,
             Some(ClusterChange::Controllers(count, is_combined)) => {
                 new.set_controllers(count, is_combined);
             }
@@ -154,7 +150,7 @@ impl Scenario {
             Some(ClusterChange::LocalRetention) | None => {}
         }
         if change == Some(ClusterChange::LocalRetention)
-            || new.has_local_retention() && new.deployment.capacity != self.deployment.capacity
+            || new.has_local_retention() && new.config.capacity != self.config.capacity
         {
             new.set_local_retention();
         }
@@ -163,14 +159,14 @@ impl Scenario {
         let wanted = settings.replication_factor().unwrap_or(self.topics[0].replication_factor);
         let settings =
             settings.with_brokers(Some(brokers.len() as u8)).with_replication_factor(Some(wanted));
-        if new.brokers != brokers {
+        if new.config.brokers != brokers {
             new.topics[0].assignments.fill(None);
-            new.brokers = brokers;
+            new.config.brokers = brokers;
         }
         new.complete_topics();
         let kafka = settings.kafka(self);
         // A text for a release with ZooKeeper can't have controllers.
-        if !kafka.uses_zookeeper() || new.controllers == Controllers::One {
+        if !kafka.uses_zookeeper() || new.config.controllers == Controllers::One {
             new = new.with_kafka(kafka);
         }
         let unfit = new.fit_script(self, producer);
@@ -183,21 +179,22 @@ impl Scenario {
     /// The settings of its group under these settings, or of the group that it would get.
     #[must_use]
     pub fn group_settings(&self, settings: &Settings) -> Settings {
-        let group = self.group.or_else(|| Some(default_group()));
-        Scenario { group, ..self.clone() }.effective_settings(settings).of_group()
+        let mut scenario = self.clone();
+        scenario.config.group.get_or_insert_with(default_group);
+        scenario.effective_settings(settings).of_group()
     }
 
     /// The same with [`NEW_TOPIC`], if its script creates a topic after the last.
     fn with_room_for_new_topic(&self) -> Option<Scenario> {
         let next = PartitionId(self.partition_count() as u16);
         self.script.iter().find(|it| matches!(it.action.command(), Some(Command::CreateTopic { topic, .. }) if *topic == next))?;
-        let min_insync_replicas = self.deployment.min_insync_replicas;
+        let min_insync_replicas = self.config.min_insync_replicas;
         let mut new = self.clone().with_topic(TopicSetup {
             partitions: 0,
             min_insync_replicas,
             ..TopicSetup::named(NEW_TOPIC.into())
         });
-        Rc::make_mut(&mut new.deployment).inheriting_topics.insert(NEW_TOPIC.into());
+        new.config.inheriting_topics.insert(NEW_TOPIC.into());
         Some(new)
     }
 
@@ -215,13 +212,13 @@ impl Scenario {
     }
 
     fn set_controllers(&mut self, count: u8, is_combined: bool) {
-        let deployment = Rc::make_mut(&mut self.deployment);
-        deployment.is_combined = is_combined && count > 0;
-        deployment.has_static_quorum &= count > 0;
-        if deployment.is_combined || count == 0 {
-            deployment.controller_racks.0.clear();
+        let config = &mut self.config;
+        config.is_combined = is_combined && count > 0;
+        config.has_static_quorum &= count > 0;
+        if config.is_combined || count == 0 {
+            config.controller_racks.clear();
         }
-        self.controllers = ClusterSetup::quorum(count.into());
+        self.config.controllers = ClusterSetup::quorum(count.into());
     }
 
     /// Fits the topics to the brokers, to the partitions that the script adds, and to the group that those need.
@@ -230,7 +227,7 @@ impl Scenario {
             Some(Command::Grow(_, count)) => Some(*count as usize),
             _ => None,
         });
-        let brokers = self.brokers.len() as u8;
+        let brokers = self.config.brokers.len() as u8;
         let topic = &mut self.topics[0];
         let room = added.fold(topic.partitions, usize::max);
         topic.assignments.resize(room, None);
@@ -246,14 +243,14 @@ impl Scenario {
             )
         };
         if room > 1 || commands.any(names_member) {
-            self.group.get_or_insert_with(default_group);
+            self.config.group.get_or_insert_with(default_group);
         }
-        if let Some(group) = &mut self.group {
+        if let Some(group) = &mut self.config.group {
             group.offsets = PartitionId(room as u16);
             // With Kafka's default, a group could not start on fewer than three brokers.
             let replication_factor = REPLICATION_FACTOR.min(brokers);
-            let deployment = Rc::make_mut(&mut self.deployment);
-            deployment.brokers.offsets_replication_factor = Some(replication_factor);
+            let config = &mut self.config;
+            config.broker_settings.offsets_replication_factor = Some(replication_factor);
             self.topics.retain(|topic| *topic.name != *OFFSETS_TOPIC);
             self.topics.insert(
                 1,

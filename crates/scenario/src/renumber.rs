@@ -1,7 +1,5 @@
 //! Gives the explorer's results a scenario's broker ids. The explorer numbers the replicas of one partition from 0.
 
-use std::rc::Rc;
-
 use highwater_protocol::BrokerId;
 use highwater_protocol::node_ids::NodeIds;
 
@@ -14,7 +12,7 @@ use crate::settings::Settings;
 pub fn first_partition_ids(scenario: &Scenario, overrides: &Settings) -> NodeIds {
     let config = overrides.config(scenario);
     let replicas = config.topics.first().and_then(|topic| topic.assignments.first());
-    scenario.deployment().node_ids.subset(replicas.into_iter().flatten().copied().collect())
+    scenario.config().node_ids.subset(replicas.into_iter().flatten().copied().collect())
 }
 
 /// A text with other broker ids. Captions and statements with roles stay as they are written.
@@ -31,7 +29,7 @@ pub fn renumber(text: &str, ids: &NodeIds) -> Option<String> {
 
 impl Scenario {
     fn has_node_ids(&self, ids: &NodeIds) -> bool {
-        self.brokers.iter().all(|id| ids.get(*id) == self.node_id(*id))
+        self.config.brokers.iter().all(|id| ids.get(*id) == self.node_id(*id))
     }
 
     /// The same scenario with other broker ids.
@@ -42,11 +40,11 @@ impl Scenario {
             return self;
         }
         // A single number would be read as a count, so the cluster gets a broker without replicas.
-        if let [only] = self.brokers[..] {
+        if let [only] = self.config.brokers[..] {
             self = crate::retold::with_settings(&self, &Settings::NONE);
-            self.brokers.push(BrokerId(only.0 + 1));
+            self.config.brokers.push(BrokerId(only.0 + 1));
         }
-        Rc::make_mut(&mut self.deployment).node_ids = ids.clone();
+        self.config.node_ids = ids.clone();
         self
     }
 }

@@ -5,6 +5,7 @@
 //! only if playing it again comes to the same events; nothing here guesses. A run that never comes to rest ends somewhere,
 //! and the text may go on for longer.
 
+use highwater_engine::config::ClusterConfig;
 use highwater_engine::mirror::Site;
 use std::rc::Rc;
 
@@ -53,29 +54,24 @@ pub fn with_settings(scenario: &Scenario, overrides: &Settings) -> Scenario {
                 .map_or(1, |ids| ids.len() as u8),
             min_insync_replicas: topic.min_insync_replicas,
             unclean: topic.unclean,
-            retention: topic.retention.0,
-            compaction_lag: topic.compaction_lag.0,
+            retention: topic.retention,
+            compaction_lag: topic.compaction_lag,
             partitions: assignments.iter().flatten().count(),
             assignments,
         }
     });
-    let mut deployment = overrides.deployment(scenario);
+    let topics = topics.collect();
+    let mut config = ClusterConfig { topics: Vec::new(), placement_seed: 0, ..config };
     // A target does not grow with the source.
-    if let Some(mut mirror) = deployment.mirror.0.filter(|_| config.brokers != scenario.brokers) {
-        mirror
-            .brokers
-            .get_or_insert((scenario.brokers.len() as u8).max(mirror.settings.replication_factor));
-        std::rc::Rc::make_mut(&mut deployment).mirror.0 = Some(mirror);
+    if let Some(mirror) = config.mirror.as_mut().filter(|_| config.brokers != scenario.brokers()) {
+        let brokers = scenario.brokers().len() as u8;
+        mirror.brokers.get_or_insert(brokers.max(mirror.settings.replication_factor));
     }
     Scenario {
         contrast: None,
         moment_edits: Vec::new(),
-        generation: config.generation,
-        topics: topics.collect(),
-        brokers: config.brokers,
-        timings: config.timings,
-        deployment,
-        group: config.group.0,
+        topics,
+        config,
         ..Scenario::clone(scenario)
     }
 }

@@ -162,7 +162,7 @@ impl BrokerRef {
                 let all = &cluster.config().brokers;
                 all.iter()
                     .copied()
-                    .filter(|id| cluster.deployment().rack_of_broker(all, *id) == Some(*rack))
+                    .filter(|id| cluster.config().rack_of_broker(*id) == Some(*rack))
                     .collect()
             }
             BrokerRef::Name(name) => names.get(name).cloned().unwrap_or_default(),

@@ -64,7 +64,7 @@ impl Deadline {
         {
             if self.latest < cluster.now() + UNTIL_MS_MAX
                 && self.latest < RUN_MAX
-                && cluster.deployment().capacity.0.fast_forward == FastForward::Full
+                && cluster.config().capacity.fast_forward == FastForward::Full
             {
                 self.latest += WAIT_MAX;
             }

@@ -26,7 +26,7 @@ use highwater_engine::{Cluster, Event, EventId, Fact, Refusal, Weight};
 use highwater_protocol::lag::Millis;
 
 use crate::branches::{self, Branches};
-pub use crate::branches::{BranchId, BranchInfo, UserAction, UserActionKind, Origin};
+pub use crate::branches::{BranchId, BranchInfo, Origin, UserAction, UserActionKind};
 use crate::captions::Caption;
 use crate::deviation::Deviation;
 use crate::fit::Fit;
@@ -198,7 +198,8 @@ impl Timeline {
     /// Up to which position the selected branch is the scenario as it was played.
     #[must_use]
     fn told_until(&self) -> usize {
-        branches::first_command(&self.actions).map_or(usize::MAX, |first| self.actions[first].position)
+        branches::first_command(&self.actions)
+            .map_or(usize::MAX, |first| self.actions[first].position)
     }
 
     /// The texts of the script that hold on the selected branch, each with the position it is shown from.
@@ -269,7 +270,12 @@ impl Timeline {
     }
 
     /// Acts at a place. The run is not recorded beyond `next`, where another action follows.
-    fn act_until(&mut self, place: Place, command: Command, next: Option<Place>) -> Result<usize, Refusal> {
+    fn act_until(
+        &mut self,
+        place: Place,
+        command: Command,
+        next: Option<Place>,
+    ) -> Result<usize, Refusal> {
         let fork = self.reach(place);
         let mut recording = self.recording().fork(fork);
         recording.wait_for(place);
@@ -305,7 +311,11 @@ impl Timeline {
             return Err(Refusal::Full);
         }
         let position = recording.len();
-        let action = UserAction { position, at: recording.place_of(position), kind: UserActionKind::Advance(ms) };
+        let action = UserAction {
+            position,
+            at: recording.place_of(position),
+            kind: UserActionKind::Advance(ms),
+        };
         recording.go_on(ms);
         self.branches.extend(self.selected, action, recording.len());
         self.actions = self.branches.actions(self.selected);

@@ -2,8 +2,8 @@
 
 use std::rc::Rc;
 
+use highwater_engine::config::ProducerTimeouts;
 use highwater_engine::config::Timings;
-use highwater_engine::deployment::ProducerTimeouts;
 use highwater_protocol::KafkaVersion;
 use highwater_protocol::lag::Millis;
 
@@ -36,9 +36,9 @@ impl Scenario {
         let kafka: KafkaVersion = kafka.into();
         let defaults = match kafka.release().or(self.kafka().release()) {
             Some(_) => Timings::defaults_in(kafka),
-            None => Timings::defaults_in(kafka.generation().max(self.generation)),
+            None => Timings::defaults_in(kafka.generation().max(self.config.kafka.generation())),
         };
-        let mut timings = self.timings;
+        let mut timings = self.config.timings;
         let applies = |it: &Timing| self.sets_timing(it) && (it.setting.row().is_in)(kafka);
         for timing in all().filter(|timing| !applies(timing)) {
             (timing.set)(&mut timings, (timing.get)(&defaults));
@@ -48,7 +48,7 @@ impl Scenario {
 
     /// Whether its text needs a `set` line for a timing.
     pub(crate) fn sets_timing(&self, timing: &Timing) -> bool {
-        (timing.get)(&self.timings) != (timing.get)(&Timings::defaults_in(self.kafka()))
+        (timing.get)(&self.config.timings) != (timing.get)(&Timings::defaults_in(self.kafka()))
             || self.kept_timings.contains(&timing.setting)
     }
 
@@ -57,7 +57,7 @@ impl Scenario {
         let value = |setting| {
             let timing =
                 all().find(|timing| timing.setting == setting && self.sets_timing(timing))?;
-            Some((timing.get)(&self.timings))
+            Some((timing.get)(&self.config.timings))
         };
         ProducerTimeouts {
             request: value(Setting::RequestTimeout),
@@ -69,10 +69,10 @@ impl Scenario {
     /// Gives it the timings of a text's `set` lines, and the defaults of its version for the others.
     pub(crate) fn set_timings(&mut self, given: impl Fn(Setting) -> Option<Millis>) {
         let defaults = Timings::defaults_in(self.kafka());
-        self.timings = defaults;
+        self.config.timings = defaults;
         for timing in all() {
             let Some(ms) = given(timing.setting) else { continue };
-            (timing.set)(&mut self.timings, ms);
+            (timing.set)(&mut self.config.timings, ms);
             if ms == (timing.get)(&defaults) {
                 self.kept_timings.insert(timing.setting);
             }
@@ -100,7 +100,7 @@ impl Timeline {
             return None;
         }
         let mut former = Scenario::clone(scenario);
-        former.timings.session_timeout = FORMER_SESSION_TIMEOUT;
+        former.config.timings.session_timeout = FORMER_SESSION_TIMEOUT;
         let run = Timeline::run_strict(Rc::new(former), *self.settings()).ok()?;
         passes(&run).then(|| format!("set {}={FORMER_SESSION_TIMEOUT}", setting.row().name))
     }

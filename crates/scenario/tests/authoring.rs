@@ -65,7 +65,8 @@ fn an_invalid_byte_is_reported_with_its_position() {
     assert_eq!(position(b"\xff\xfea\0b"), Err((1, 2)), "half a code unit");
     assert_eq!(position(b"\xff\xfea\0\0\xd8b\0"), Err((1, 2)), "half a surrogate pair");
     assert_eq!(position(b"\xff\xfe\0\0a\0\0\0"), Err((1, 1)), "UTF-32");
-    assert!(position("# \u{fffd}".as_bytes()).is_ok(), "a replacement character in UTF-8");
+    assert!(position(b"# \xc7\xd1\nwait 1s # \xc7\xd1").is_ok(), "CP949 in comments");
+    assert_eq!(position(b"say \"# \xc7\xd1\""), Err((1, 8)), "no comment");
 }
 
 #[test]

@@ -11,7 +11,9 @@ use highwater_protocol::BrokerId;
 use highwater_scenario::Settings;
 use highwater_scenario::budget::WORK_MAX;
 use highwater_scenario::model::Scenario;
-use highwater_scenario::{BranchId, Place, UserAction, UserActionKind, Held, ScriptEnd, Timeline, library};
+use highwater_scenario::{
+    BranchId, Held, Place, ScriptEnd, Timeline, UserAction, UserActionKind, library,
+};
 use proptest::prelude::*;
 
 /// A cluster as large as may be, for an hour.
@@ -139,7 +141,11 @@ fn quick_clicks_are_done_again_from_their_link() {
         position = timeline.act(position, produce(&format!("m{click}"))).expect("there is room");
     }
     let mut again = play(library::FREE_PLAY);
-    assert_eq!(again.repeat(&timeline.user_actions().iter().map(UserAction::to_repeat).collect::<Vec<_>>()), 60);
+    assert_eq!(
+        again
+            .repeat(&timeline.user_actions().iter().map(UserAction::to_repeat).collect::<Vec<_>>()),
+        60
+    );
     assert_eq!(seen(&again), seen(&timeline));
     assert_eq!(again.branches(), timeline.branches());
     assert_eq!((again.undo(), again.len()), (timeline.undo(), timeline.len()));
@@ -148,10 +154,14 @@ fn quick_clicks_are_done_again_from_their_link() {
 
 #[test]
 fn actions_that_go_back_in_time_are_no_link_of_ours() {
-    let action =
-        |position, name: &str| (Place::Position(position), UserActionKind::Command(Rc::new(produce(name))));
+    let action = |position, name: &str| {
+        (Place::Position(position), UserActionKind::Command(Rc::new(produce(name))))
+    };
     let mut timeline = play(library::FREE_PLAY);
-    assert_eq!(timeline.repeat(&[action(0, "a"), action(5, "b"), action(2, "c"), action(5, "d")]), 2);
+    assert_eq!(
+        timeline.repeat(&[action(0, "a"), action(5, "b"), action(2, "c"), action(5, "d")]),
+        2
+    );
 }
 
 proptest! {

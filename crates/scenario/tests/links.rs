@@ -50,7 +50,7 @@ fn any_overrides() -> impl Strategy<Value = Settings> {
 
 /// A scenario of the library after a reader has played with it, and a position.
 fn any_session() -> impl Strategy<Value = (Link, u64)> {
-    // The one wish that is not refused at once and that no text can have.
+    // The one command that is not refused at once and that no text can have.
     let is_sayable = |command: &Command| !matches!(command, Command::Grow(_, 0));
     let act = prop_oneof![
         9 => any_command().prop_filter("nobody can say it", is_sayable).prop_map(Ok),

@@ -123,7 +123,7 @@ fn group_offsets_are_synced_from_2_7() {
         let run = play(&format!(
             "kafka={kafka} brokers=2; topic t rf=1; mirror sync.group.offsets.enabled=true"
         ));
-        assert_eq!(run.last().deployment().mirror.0.unwrap().settings.syncs_group_offsets, syncs);
+        assert_eq!(run.last().config().mirror.unwrap().settings.syncs_group_offsets, syncs);
         assert_eq!(run.settings().unsupported(run.model()).is_empty(), syncs);
     }
 }
@@ -143,7 +143,7 @@ fn a_preload_is_divided_among_the_partitions() {
     let run = play(
         "brokers=1; topic u rf=1; topic t partitions=3 rf=1; preload t name=old size=1000B records=7 over=7d",
     );
-    let capacity = &run.model().deployment().capacity.0;
+    let capacity = &run.model().config().capacity;
     let parts = run.model().preloads().iter().map(|part| {
         assert_eq!(capacity.preload_periods[&part.name], 604_800_000);
         (part.partition.0, part.count, capacity.preloads[&part.name])

@@ -94,7 +94,7 @@ struct Properties(BTreeMap<String, String>);
 
 impl Properties {
     fn parse(bytes: &[u8]) -> Result<Properties, ConfigError> {
-        let text = highwater_input::decode_lossy(bytes);
+        let text = highwater_input::decode(bytes);
         let mut all = BTreeMap::new();
         for line in PropertiesIter::new_with_encoding(text.as_bytes(), encoding_rs::UTF_8) {
             let line =

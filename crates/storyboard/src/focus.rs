@@ -91,9 +91,7 @@ fn of_script(runs: &[&Timeline]) -> Focus {
     let is_collapsed = is_about_clients
         && !has(&concerns_replicas)
         && !captions.name_replicas()
-        && runs
-            .iter()
-            .all(|run| run.pair().is_none() && !run.last().deployment().has_tiered_topics());
+        && runs.iter().all(|run| run.pair().is_none() && !run.last().config().has_tiered_topics());
     Focus {
         replicas: if is_collapsed { Replicas::Collapsed } else { Replicas::Each },
         requests,
@@ -153,7 +151,7 @@ fn has_keys(run: &Timeline) -> bool {
 /// Whether retention by time has deleted records. With sizes, one record stands for the writes of a long time.
 fn has_expired_records(run: &Timeline) -> bool {
     let state = run.last();
-    let has_limit = state.config().topics.iter().any(|topic| topic.retention.0.time.is_some());
+    let has_limit = state.config().topics.iter().any(|topic| topic.retention.time.is_some());
     has_limit
         && !state.has_sizes()
         && run.events().any(|event| matches!(event.fact, Fact::RecordsDeleted { .. }))

@@ -11,7 +11,6 @@ pub mod focus;
 pub mod label;
 pub mod moments;
 mod remarks;
-pub mod remedies;
 pub mod result;
 pub mod runs;
 mod write;

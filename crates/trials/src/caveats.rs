@@ -91,8 +91,8 @@ pub fn of_table(comparison: &FailureResults<'_>, lang: Lang) -> Vec<String> {
 #[must_use]
 pub fn of_grid(run: &Timeline, cells: &[Assessment], lang: Lang) -> Vec<String> {
     let state = run.last();
-    let offsets = state.config().group.0.map(|group| group.offsets).filter(|_| {
-        state.deployment().brokers.offsets_replication_factor.is_some()
+    let offsets = state.config().group.map(|group| group.offsets).filter(|_| {
+        state.config().broker_settings.offsets_replication_factor.is_some()
             && cells.iter().any(|it| it.outcome.lost_commits > 0)
     });
     let offsets = offsets.and_then(|id| {

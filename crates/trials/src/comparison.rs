@@ -51,7 +51,7 @@ impl FailureScenario {
     /// The failure's title, which for a zone counts those of the cluster.
     #[must_use]
     pub fn title(&self, lang: Lang) -> String {
-        let racks = &self.scenario.deployment().racks;
+        let racks = &self.scenario.config().racks;
         match racks.iter().take(self.scenario.brokers().len()).insert_all::<BTreeSet<_>>().len() {
             1 if self.name == Failure::ZONE_LOST.name => tradeoffs::only_zone_lost(lang),
             count if self.name == Failure::ZONE_LOST.name && count != 2 => {
@@ -70,7 +70,7 @@ impl FailureScenario {
             fewest = fewest.with_shortest_kafka(&self.scenario);
         }
         fewest.with_acks(settings.acks().filter(|it| {
-            *it != Acks::All || settings.client().or(self.scenario.deployment().client).is_some()
+            *it != Acks::All || settings.client().or(self.scenario.config().client).is_some()
         }))
     }
 

@@ -3,7 +3,9 @@
 import { existsSync, readdirSync, readFileSync, statSync } from "node:fs";
 import { join } from "node:path";
 
-import { encodingOf, normalizeLines } from "../../publish/note/encoding.ts";
+import { legacyHookDecode } from "@exodus/bytes/encoding-lite.js";
+
+import { normalizeLines, undecodedLine } from "../../publish/note/encoding.ts";
 import { isMarkdown } from "../../publish/note/syntax.ts";
 
 const MAX_MEGABYTES = 16;
@@ -24,25 +26,15 @@ export function readInput(path: string): Buffer {
   return readFileSync(path);
 }
 
-/** The text of a UTF-8 or UTF-16 file, without a byte order mark and with `\n` between lines. */
-export function readText(path: string): string {
+/** The text of a file with `\n` between lines. Unless all of it is used, invalid bytes are left to the reader of its statements. */
+export function readText(path: string, isAllUsed = false): string {
   if (statSync(path).size > MAX_MEGABYTES * 1e6) throw new Error(`${path}: larger than ${MAX_MEGABYTES} MB`);
   const bytes = readInput(path);
-  const encoding = encodingOf(bytes);
-  const text = normalizeLines(new TextDecoder(encoding).decode(bytes));
-  // UTF-32 decodes as UTF-16 with NULs, in which no block would be found.
-  if (isValid(bytes, encoding) && !text.includes("\0")) return text;
-  const line = text.split("\n").findIndex((line) => line.includes("\ufffd") || line.includes("\0")) + 1;
-  throw new Error(`${path}:${line}: not UTF-8 or UTF-16 text; save the file as UTF-8`);
-}
-
-function isValid(bytes: Uint8Array, encoding: string): boolean {
-  try {
-    new TextDecoder(encoding, { fatal: true }).decode(bytes);
-    return true;
-  } catch {
-    return false;
-  }
+  const text = normalizeLines(legacyHookDecode(bytes));
+  // No block would be found in UTF-16 without a byte order mark, which has a NUL beside each ASCII character.
+  const line = isAllUsed || text.includes("\0") ? undecodedLine(text, bytes) : 0;
+  if (line) throw new Error(`${path}:${line}: not UTF-8, or UTF-16 with a byte order mark; save the file as UTF-8`);
+  return text;
 }
 
 /** The scenarios and Markdown files in a folder, without hidden files, dependencies and copies of Highwater's own assets. */

@@ -25,7 +25,7 @@ export function readNote(path: string, { breaks, unpublished }: NoteChoices, add
   let note;
   try {
     const vault = vaultOf(path);
-    note = renderNote(restoreBlocks(readText(path), true), {
+    note = renderNote(restoreBlocks(readText(path, true), true), {
       name: basename(path, extname(path)).normalize(),
       isInVault: vault !== undefined,
       breaks: breaks ?? (vault ? keepsLineBreaks(vault) : undefined),

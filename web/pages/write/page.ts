@@ -1,10 +1,10 @@
 // Connects the editor with drafts, files, the address and the preview.
 
-import { applySettings, asFigure, check, complete, decode, editFigure, type FigureEdit, installCatalog, Player, type Report, tokens } from "wasm:editor";
+import { applySettings, asFigure, check, cleanFile, complete, editFigure, type FigureEdit, installCatalog, Player, type Report, tokens } from "wasm:editor";
 
 import { button, element } from "../../elements/figure/dom.ts";
 import { statementsOf } from "../../elements/figure/statements.ts";
-import { encodingOf, normalizeLines } from "../../publish/note/encoding.ts";
+import { normalizeLines, undecodedLine } from "../../publish/note/encoding.ts";
 import { restoreBlocks } from "../../publish/note/stored-block.ts";
 import { fenced, imageType, isMarkdown, looksLikeNote } from "../../publish/note/syntax.ts";
 import { download, format, withCode } from "../../publish/share/text.ts";
@@ -25,6 +25,14 @@ const TOO_LONG = format(messages.tooLong, { limit: MAX_LENGTH.toLocaleString(lan
 
 /** No encoding that is accepted needs more bytes for a character. */
 const MAX_FILE_BYTES = 4 * MAX_LENGTH;
+
+/** Unlike `File.text`, a `FileReader` honours a byte order mark. */
+function readAsText(file: File): Promise<string> {
+  return new Promise((resolve, onerror) => {
+    const reader = Object.assign(new FileReader(), { onerror, onload: () => resolve(reader.result as string) });
+    reader.readAsText(file);
+  });
+}
 
 export class WritePage {
   private readonly notice = element("p", { class: "banner", role: "status", "data-testid": "notice" });
@@ -249,13 +257,13 @@ export class WritePage {
   private async openFile(file: File, images: File[]): Promise<void> {
     const refuse = (reason: string) => this.notify(`${file.name}: ${reason}`);
     if (file.size > MAX_FILE_BYTES) return refuse(TOO_LONG);
-    const bytes = await file.arrayBuffer().catch(() => undefined);
-    if (!bytes) return refuse(messages.unreadableFile);
-    const result = decode(new Uint8Array(bytes));
-    if ("Err" in result) return refuse(format(messages.badEncoding, { line: result.Err }));
-    const isNote = isMarkdown(file.name) || (!/\.hw$/i.test(file.name) && looksLikeNote(result.Ok));
-    // `decode` also removes the fences and prompts around a scenario, which a note has to keep.
-    const text = isNote ? restoreBlocks(normalizeLines(new TextDecoder(encodingOf(new Uint8Array(bytes))).decode(bytes))) : result.Ok;
+    const read = await Promise.all([readAsText(file), file.arrayBuffer()]).catch(() => undefined);
+    if (!read) return refuse(messages.unreadableFile);
+    const [decoded, scenario] = [normalizeLines(read[0]), cleanFile(read[0])];
+    const isNote = isMarkdown(file.name) || (!/\.hw$/i.test(file.name) && looksLikeNote("Ok" in scenario ? scenario.Ok : decoded));
+    const line = isNote ? undecodedLine(decoded, read[1]) : "Err" in scenario && scenario.Err;
+    if (line) return refuse(format(messages.badEncoding, { line }));
+    const text = isNote || "Err" in scenario ? restoreBlocks(decoded) : scenario.Ok;
     if (text.length > MAX_LENGTH) return refuse(TOO_LONG);
     this.recoverable.add(text);
     this.openText(text, isNote ? { ...NEW_NOTE, name: file.name.normalize().replace(/\.\w+$/, "") } : undefined);

@@ -46,7 +46,7 @@ declare module "wasm:editor" {
   export function applySettings(text: string, settings: string, before: string | null, controls: string | null): AppliedSettings | undefined;
   export function asFigure(text: string): string | undefined;
   export function editFigure(text: string, libraryText: string | undefined, edit: FigureEdit): string | undefined;
-  export function decode(bytes: Uint8Array): { Ok: string } | { Err: number };
+  export function cleanFile(text: string): { Ok: string } | { Err: number };
 }
 
 declare module "*.hw" {

@@ -1,4 +1,4 @@
 export function serve(
   folder: string,
-  options?: { prefix?: string; gzip?: boolean; headers?: Record<string, string> },
+  options?: { prefix?: string; headers?: Record<string, string> },
 ): Promise<{ url: string; close: () => Promise<void> }>;

@@ -223,7 +223,7 @@ test("with reduced motion a film goes from stop to stop and nothing moves betwee
   assert.ok(2 <= jumps, `flags stood elsewhere at ${jumps} stops`);
 });
 
-test("without that wish messages travel between two stops", async (t) => {
+test("without that preference messages travel between two stops", async (t) => {
   const { page } = await open(t, { ...HELD, motion: "no-preference" });
   const { moved } = await movements(page);
   assert.ok(moved.length > 0);

@@ -90,7 +90,7 @@ pub struct AppProps {
 /// What the root is told.
 #[expect(clippy::large_enum_variant, reason = "each message is handled at once")]
 pub enum RootMessage {
-    /// A reader's wish.
+    /// A reader's intent.
     Intent(Intent),
     /// A frame is to be drawn, at this time in ms.
     Frame(u32),
@@ -313,7 +313,7 @@ impl App {
     /// Opens the way to the answers when something is first asked, and asks what is to be asked.
     fn ask(&mut self, ctx: &Context<App>) {
         let asks_nothing =
-            Slot::ALL.into_iter().all(|slot| self.store.borrow().wish(slot).is_none());
+            Slot::ALL.into_iter().all(|slot| self.store.borrow().wanted(slot).is_none());
         if self.asking.is_none() && asks_nothing {
             return;
         }

@@ -88,7 +88,7 @@ impl Setup {
             target: run.pair().map(target_position),
             acks,
             weakest_acks: run.weakest_acks(),
-            is_tiered: run.last_clusters().source().deployment().has_tiered_topics(),
+            is_tiered: run.last_clusters().source().config().has_tiered_topics(),
             others: others.finish() as u32,
         }
     }

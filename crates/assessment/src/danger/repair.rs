@@ -59,7 +59,7 @@ impl<F: Fn(&Cluster) -> bool> FaultInjector<F> {
         let cluster = &self.cluster;
         let stopped = cluster.voters().iter().filter(|node| !node.is_up).map(|node| node.voter.id);
         let starts = stopped
-            .filter(|id| cluster.deployment().broker_of(cluster.config(), *id).is_none())
+            .filter(|id| cluster.config().broker_of(*id).is_none())
             .map(Command::StartController);
         let links = cluster
             .cut_links()

@@ -170,7 +170,7 @@ impl<'a> Step<'a> {
     /// Takes the links that are all those between two racks, if they are several and have changed alike.
     fn rack_links(&mut self, links: &mut Vec<(EventId, (Node, Node))>) {
         let (before, after) = (self.before, self.after);
-        let rack = |node| after.deployment().rack_of(&after.config().brokers, node);
+        let rack = |node| after.config().rack_of(node);
         let racks = |(a, b): (Node, Node)| {
             let (a, b) = (rack(a)?, rack(b)?);
             (a != b).then(|| [a.min(b), a.max(b)])
@@ -188,7 +188,7 @@ impl<'a> Step<'a> {
             let has_changed = changed.iter().all(|(a, b)| before.is_cut(*a, *b) != is_cut);
             if changed.len() > 1 && has_changed && all.all(|(a, b)| after.is_cut(a, b) == is_cut) {
                 links.retain(|(_, link)| racks(*link) != Some(pair));
-                let racks = pair.map(|id| after.deployment().rack_name(id).to_owned());
+                let racks = pair.map(|id| after.config().rack_name(id).to_owned());
                 self.add(Rank::Cause, at, Clause::RackLink { racks, is_cut });
             }
         }

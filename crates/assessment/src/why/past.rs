@@ -8,7 +8,7 @@ use highwater_engine::command::Command;
 use highwater_engine::fact::{self, History, Snapshot};
 use highwater_engine::{Cluster, Event, EventId, Fact, PartitionId};
 use highwater_protocol::BrokerId;
-use highwater_scenario::{UserActionKind, FrameCause, Timeline};
+use highwater_scenario::{FrameCause, Timeline, UserActionKind};
 
 use crate::moment::Moment;
 
@@ -71,10 +71,9 @@ impl<'a> Past<'a> {
 
     /// Whether a reader gave the command at a position, not the script.
     pub(crate) fn is_by_reader(&self, index: usize) -> bool {
-        self.timeline
-            .user_actions()
-            .iter()
-            .any(|action| action.position == index && matches!(action.kind, UserActionKind::Command(_)))
+        self.timeline.user_actions().iter().any(|action| {
+            action.position == index && matches!(action.kind, UserActionKind::Command(_))
+        })
     }
 
     /// What keeps a replica from copying, if something does.

@@ -1,10 +1,10 @@
 //! Opens a file or stdin, so that it can be read more than once without being kept in memory.
 
 use std::fs::File;
-use std::io::{self, ErrorKind, Read, Seek, SeekFrom};
+use std::io::{self, ErrorKind, Read, Seek};
 
 use highwater_input::MAX_BYTES;
-use highwater_input::stream::{Source, read_to_string};
+use highwater_input::stream::{Source, Visit, read_chunks, read_to_string};
 use highwater_scenario::near::similar;
 
 use super::args::QUESTIONS;
@@ -25,9 +25,9 @@ impl Source for OpenFile {
         self.size.try_into().unwrap_or(usize::MAX)
     }
 
-    fn read_at(&self, offset: usize, buffer: &mut [u8]) -> io::Result<()> {
-        (&self.file).seek(SeekFrom::Start(offset as u64))?;
-        (&self.file).read_exact(buffer)
+    fn for_each_chunk(&self, visit: Visit<'_>) -> io::Result<()> {
+        (&self.file).rewind()?;
+        read_chunks(&self.file, self.size(), visit)
     }
 }
 

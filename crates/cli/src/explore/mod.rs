@@ -48,8 +48,8 @@ pub(crate) fn explore(args: &ExploreArgs) -> Result<CommandResult, CommandResult
         return Ok(card::card(args));
     }
     let source = args.source.as_deref().map(source::load).transpose()?;
-    match source.as_ref().map(|it| it.deployment()) {
-        Some(it) if it.mirror.0.is_some() => {
+    match source.as_ref().map(|it| it.config()) {
+        Some(it) if it.mirror.is_some() => {
             return Err(CommandResult::bad_input(mirror::not_covered(args.lang.get())));
         }
         Some(it) if it.has_tiered_topics() => {

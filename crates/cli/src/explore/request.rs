@@ -78,7 +78,7 @@ fn limit_resources(args: &ExploreArgs, budget: &mut Budget) {
 /// Copies the settings of a scenario's first partition, and the acks of its first write.
 fn copy_settings(scenario: &Scenario, settings: &mut Settings) {
     let config = highwater_scenario::Settings::NONE.config(scenario);
-    settings.generation = config.generation;
+    settings.generation = config.kafka.generation();
     if let Some(topic) = config.topics.first() {
         settings.replication_factor =
             topic.assignments.first().map_or(0, |replicas| replicas.len() as u8);

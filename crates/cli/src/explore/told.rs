@@ -125,7 +125,11 @@ fn happenings(request: &SearchRequest, lang: Lang) -> Vec<String> {
     if let SearchRequest::Kafka(_) = request {
         parts.push(limits(fault_count(faults.total, lang), faults, &Disturbance::KINDS));
         if 0 < operations.total {
-            parts.push(limits(operation_count(operations.total, lang), operations, &Disturbance::OPERATION_KINDS));
+            parts.push(limits(
+                operation_count(operations.total, lang),
+                operations,
+                &Disturbance::OPERATION_KINDS,
+            ));
         }
     }
     parts
@@ -169,7 +173,11 @@ fn violated(request: &SearchRequest, found: &Violation, locale: &Locale, text: &
             format!("{}, {}", cli::no_fault(locale.lang), operation_count(operations, locale.lang))
         }
         (faults, operations) => {
-            format!("{}, {}", fault_count(faults, locale.lang), operation_count(operations, locale.lang))
+            format!(
+                "{}, {}",
+                fault_count(faults, locale.lang),
+                operation_count(operations, locale.lang)
+            )
         }
     };
     let fewest = match request {

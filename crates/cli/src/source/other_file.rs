@@ -23,7 +23,7 @@ pub(super) enum OtherFile {
 impl OtherFile {
     /// What a file is that can't be read as a scenario. `None` also stands for a scenario with mistakes.
     pub(super) fn of(path: &str, bytes: &[u8]) -> Option<OtherFile> {
-        let text = highwater_input::decode_lossy(&bytes[..bytes.len().min(SAMPLE_BYTES)]);
+        let text = highwater_input::decode(&bytes[..bytes.len().min(SAMPLE_BYTES)]);
         let has_key = |key| text.lines().any(|line| line.starts_with(key));
         let is_markdown = [".md", ".mdx", ".markdown"].iter().any(|ending| path.ends_with(ending));
         if has_key("```hw") || is_markdown && has_scenario_line(&text) {

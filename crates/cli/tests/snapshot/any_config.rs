@@ -18,7 +18,7 @@ pub(crate) fn any(bytes: &[u8], store: &Path) -> [bool; 3] {
         super::FOLDER.replace('\\', "/")
     );
     // The last lines keep the input from naming a file of its own choice.
-    let text = highwater_input::decode_lossy(bytes);
+    let text = highwater_input::decode(bytes);
     let properties = format!("{text}\n\nssl.truststore.location={path}\nssl.keystore.location=\n");
     let as_store = |config: String| {
         let error = ClientConfig::parse(config.as_bytes()).err().map(|error| error.say(Lang::En));

@@ -83,12 +83,15 @@ impl Analysis {
             }
         }
         let mut cluster = ClusterSetup::new(ids.clone(), kafka);
-        cluster.deployment.brokers = crate::play::deployment(kafka).brokers;
-        let node_ids = &cluster.deployment.node_ids;
+        cluster.config.broker_settings = crate::play::broker_settings(kafka);
+        let node_ids = &cluster.config.node_ids;
         let brokers = ids.iter().map(|id| node_ids.find(*id)).collect::<Option<_>>()?;
-        let racks =
-            cluster.brokers.iter().map(|it| self.rack_name(node_ids.get(*it)).map(Into::into));
-        cluster.deployment.racks =
+        let racks = cluster
+            .config
+            .brokers
+            .iter()
+            .map(|it| self.rack_name(node_ids.get(*it)).map(Into::into));
+        cluster.config.racks =
             racks.collect::<Option<_>>().filter(|_| has_racks).unwrap_or_default();
         Some((cluster, Script { lang, brokers, statements: Vec::new() }))
     }
@@ -161,15 +164,16 @@ impl Analysis {
         let ids = replicas.iter().chain(others).copied().collect();
         let kafka = self.simulator.versions.last().filter(|kafka| !kafka.uses_zookeeper())?;
         let (mut cluster, mut script) = self.cluster(ids, 0, (*kafka, true), lang)?;
-        let node_ids = cluster.deployment.node_ids.clone();
-        let brokers: BTreeSet<u32> = cluster.brokers.iter().map(|id| node_ids.get(*id)).collect();
+        let node_ids = cluster.config.node_ids.clone();
+        let brokers: BTreeSet<u32> =
+            cluster.config.brokers.iter().map(|id| node_ids.get(*id)).collect();
         let is_combined = voters.iter().all(|id| self.model.brokers.contains_key(id))
             && brokers.iter().take(voters.len()).eq(voters);
-        (cluster.voters, cluster.deployment.is_combined) = (Some(voters.len()), is_combined);
-        if !is_combined && !cluster.deployment.racks.is_empty() {
+        (cluster.voters, cluster.config.is_combined) = (Some(voters.len()), is_combined);
+        if !is_combined && !cluster.config.racks.is_empty() {
             match voters.iter().map(|id| self.rack_name(*id).map(Into::into)).collect() {
-                Some(racks) => cluster.deployment.controller_racks.0 = racks,
-                None => cluster.deployment.racks.clear(),
+                Some(racks) => cluster.config.controller_racks = racks,
+                None => cluster.config.racks.clear(),
             }
         }
         let is_rack = group.claim.rack.is_some();

@@ -106,6 +106,6 @@ pub(crate) fn explain_blocks(blocks: &[Block<'_>], lang: Lang) -> Result<Explain
     sections.extend(logs);
     sections.sort_shared_by_key(|section| Reverse(section.harm));
     let skipped = (!skipped.is_empty()).then(|| before::skipped(lang, view::list(skipped, lang)));
-    let explanation = (!sections.is_empty()).then(|| Explanation { sections, skipped });
+    let explanation = (!sections.is_empty()).then_some(Explanation { sections, skipped });
     Ok(Explained { explanation, definitions, alerts })
 }

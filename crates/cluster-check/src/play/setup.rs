@@ -1,8 +1,8 @@
 //! Brings a new cluster into a described state with ordinary commands, so that a scenario can repeat them.
 
 use highwater_assessment::danger::FaultInjector;
-use highwater_engine::config::{ClusterConfig, Preload, Timings, TopicConfig};
-use highwater_engine::deployment::Deployment;
+use highwater_engine::config::BrokerSettings;
+use highwater_engine::config::{ClusterConfig, Preload, TopicConfig};
 use highwater_engine::{Cluster, Command, PartitionId, Stop};
 use highwater_protocol::control::{LeaderField, PartitionChange, UncleanElection};
 use highwater_protocol::sorting::SharedSort;
@@ -19,12 +19,8 @@ fn list(brokers: BrokerSet) -> BrokerList {
 }
 
 /// The input does not say how old a record is, so the newest ones are assumed to be in the page cache only.
-pub(crate) fn deployment(kafka: KafkaVersion) -> Deployment {
-    let mut deployment = Deployment::default();
-    if kafka.release().is_some() {
-        (deployment.kafka, deployment.brokers.has_writeback) = (Some(kafka), false);
-    }
-    deployment
+pub(crate) fn broker_settings(kafka: KafkaVersion) -> BrokerSettings {
+    BrokerSettings { has_writeback: kafka.release().is_none(), ..BrokerSettings::default() }
 }
 
 impl Shape {
@@ -46,7 +42,8 @@ impl Shape {
         let in_sync = layout.complete().union(self.former_replicas()).len();
         let brokers = layout.first.map_or(0, |first| first.replicas + first.added);
         ClusterConfig {
-            generation: rules.kafka.generation(),
+            kafka: rules.kafka,
+            broker_settings: broker_settings(rules.kafka),
             brokers: list(slots(0..brokers.max(layout.brokers.into()))),
             topics: vec![TopicConfig {
                 name: "topic".into(),
@@ -67,11 +64,7 @@ impl Shape {
                 count: 3,
                 epoch: LeaderEpoch::default(),
             }],
-            timings: Timings::defaults(),
-            fetch_records_max: 1_000,
-            placement_seed: 0,
-            controllers: Default::default(),
-            group: Default::default(),
+            ..ClusterConfig::default()
         }
     }
 }
@@ -107,7 +100,7 @@ impl<'s> Play<'s> {
         {
             return None;
         }
-        let cluster = Cluster::deploy(shape.config(), deployment(shape.rules.kafka).into()).ok()?;
+        let cluster = Cluster::start(shape.config()).ok()?;
         let injector: FaultInjector = FaultInjector::new(cluster, MAX_STEPS, Cluster::is_quiet);
         let mut play = Play { shape, injector, steps, is_settled: false };
         let (complete, former) = (layout.complete(), shape.former_replicas());

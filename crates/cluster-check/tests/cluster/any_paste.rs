@@ -1,10 +1,10 @@
 //! What holds for any bytes as a paste. The fuzz target runs this, too.
 
 use highwater_cluster_input::paste;
-use highwater_input::decode_lossy;
+use highwater_input::decode;
 
 pub(crate) fn any(bytes: &[u8]) {
-    let text = decode_lossy(bytes);
+    let text = decode(bytes);
     match paste::read(&text) {
         Ok(paste) => {
             for partition in paste.topics.iter().flat_map(|topic| &topic.described.partitions) {

@@ -1,10 +1,10 @@
 //! What holds for any bytes as a plan. The fuzz target runs this, too.
 
 use highwater_cluster_check::read_plan;
-use highwater_input::decode_lossy;
+use highwater_input::decode;
 
 pub(crate) fn any(bytes: &[u8]) {
-    let text = decode_lossy(bytes);
+    let text = decode(bytes);
     match read_plan(&text) {
         Ok(moves) => {
             assert!(!moves.is_empty() && moves.iter().all(|planned| !planned.replicas.is_empty()));

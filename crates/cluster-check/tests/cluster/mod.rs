@@ -50,7 +50,7 @@ use serde_json::{Value, json};
 const FOLDER: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/tests");
 
 fn read(path: &str) -> String {
-    highwater_input::decode_lossy(&std::fs::read(format!("{FOLDER}/{path}")).expect(path))
+    highwater_input::decode(&std::fs::read(format!("{FOLDER}/{path}")).expect(path))
 }
 
 /// Three healthy combined nodes of Kafka 4.4, of which node 2 is the active controller.

@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 
 use highwater_cluster_check::cluster::{Finding, Question, Report, Risk};
-use highwater_input::decode_lossy;
+use highwater_input::decode;
 use highwater_messages::Lang;
 use proptest::collection::vec;
 use proptest::prelude::*;
@@ -92,7 +92,7 @@ proptest! {
             text = text.replace(from, to);
         }
         let bytes = if noise[8] { text.encode_utf16().flat_map(u16::to_le_bytes).collect() } else { text.into_bytes() };
-        let (expected, mut found) = (played(&clean, json!({})), report(&decode_lossy(&bytes), json!({})));
+        let (expected, mut found) = (played(&clean, json!({})), report(&decode(&bytes), json!({})));
         found.input = expected.input.clone();
         prop_assert_eq!(found, expected);
     }

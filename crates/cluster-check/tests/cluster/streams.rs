@@ -5,7 +5,7 @@ use std::sync::atomic::{AtomicUsize, Ordering};
 
 use highwater_cluster_check::files::{Input, MAX_BYTES};
 use highwater_cluster_check::inputs::{Checked, check};
-use highwater_input::stream::Source;
+use highwater_input::stream::{Source, Visit, read_chunks};
 use highwater_messages::Lang;
 use serde_json::json;
 
@@ -66,11 +66,9 @@ impl Source for Rotated {
         self.bytes.len()
     }
 
-    fn read_at(&self, offset: usize, buffer: &mut [u8]) -> io::Result<()> {
-        if self.read.fetch_add(buffer.len(), Ordering::Relaxed) >= self.after {
-            return Err(io::ErrorKind::UnexpectedEof.into());
-        }
-        self.bytes.read_at(offset, buffer)
+    fn for_each_chunk(&self, visit: Visit<'_>) -> io::Result<()> {
+        let left = self.after.saturating_sub(self.read.fetch_add(self.size(), Ordering::Relaxed));
+        read_chunks(&self.bytes[..left.min(self.size())], self.size(), visit)
     }
 }
 

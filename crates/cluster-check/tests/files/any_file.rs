@@ -18,7 +18,7 @@ pub(crate) fn explain(inputs: &[Input<'_>], lang: Lang) -> Option<Result<Explana
 }
 
 pub(crate) fn any(data: &[u8]) {
-    let text = highwater_input::decode_lossy(data);
+    let text = highwater_input::decode(data);
     let lines = text.split('\n').count();
     let explanation = match explain(&[Input::new("", &text)], Lang::En) {
         None => return,

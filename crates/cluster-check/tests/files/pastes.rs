@@ -2,7 +2,7 @@ use highwater_cluster_check::files::examples::{COMPOSE, CONSUMER_GROUP, EPOCHS, 
 use highwater_cluster_check::files::{Input, MAX_BYTES};
 use highwater_cluster_input::paste::blocks;
 use highwater_cluster_input::paste::blocks::Block;
-use highwater_input::decode_lossy;
+use highwater_input::decode;
 use proptest::prelude::*;
 use proptest::sample::{Index, select};
 
@@ -84,7 +84,7 @@ proptest! {
             2 => text.encode_utf16().flat_map(u16::to_le_bytes).collect(),
             _ => text.encode_utf16().flat_map(u16::to_be_bytes).collect(),
         };
-        prop_assert_eq!(sections(&decode_lossy(&bytes)), sections(example));
+        prop_assert_eq!(sections(&decode(&bytes)), sections(example));
     }
 
     #[test]

@@ -138,7 +138,7 @@ impl State {
 impl Broker {
     fn of(cluster: &Cluster, broker: &highwater_engine::broker::Broker) -> Broker {
         let hosts = cluster.hosts();
-        let dirs = (1..=cluster.deployment().log_dirs).map(|dir| {
+        let dirs = (1..=cluster.config().log_dirs).map(|dir| {
             let stored = cluster.partitions().enumerate().filter(|(_, id)| {
                 broker.replica(*id).is_some() && hosts.dir_of(broker.id, *id) == dir
             });

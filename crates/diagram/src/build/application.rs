@@ -145,10 +145,10 @@ fn group_panels(cluster: &Cluster, group: GroupStatus<'_>) -> Vec<ApplicationPan
     let mut panels = Vec::new();
     let mut add =
         |title, chips| panels.push(ApplicationPanel { owner: group.name().clone(), title, chips });
-    if group.config().poison.0.is_put_aside {
+    if group.config().poison.is_put_aside {
         let records = group.dead_letters().iter().rev().take(CHIPS_MAX).rev();
         let chip = |record: &RecordId| {
-            let attempts = group.config().poison.0.retries + 1;
+            let attempts = group.config().poison.retries + 1;
             (
                 Label::AfterFailures(record_name(cluster, *record).to_string(), attempts),
                 Style::Stalled,
@@ -176,7 +176,7 @@ fn group_panels(cluster: &Cluster, group: GroupStatus<'_>) -> Vec<ApplicationPan
         );
     }
     let topic = cluster.config().partition(group.config().topic);
-    if results.snapshot.is_some() || topic.is_some_and(|(it, _)| it.retention.0.policy.compacts()) {
+    if results.snapshot.is_some() || topic.is_some_and(|(it, _)| it.retention.policy.compacts()) {
         let stale = group.stale_keys();
         let mut current = results.cache.clone();
         current.retain(|key, _| !stale.contains(key));
@@ -295,7 +295,7 @@ fn publisher_panels(cluster: &Cluster) -> Vec<ApplicationPanel> {
 
 fn retention_panels(cluster: &Cluster) -> impl Iterator<Item = ApplicationPanel> {
     cluster.config().topics.iter().filter_map(|topic| {
-        let retention = topic.retention.0;
+        let retention = topic.retention;
         let time = retention.time.map(|ms| plain(format!("retention.ms={}", ms.cast_signed())));
         let size = retention.size.map(|count| plain(format!("retention.records={count}")));
         let is_both = retention.policy == CleanupPolicy::CompactAndDelete;

@@ -16,7 +16,7 @@ fn lanes(scene: &Scene) -> impl Iterator<Item = &LaneView> {
 pub(super) fn segments(cluster: &Cluster, scene: &Scene) -> SmallMap<(u8, u16), Vec<u32>> {
     let of_lane = |lane: &LaneView| {
         let partition = PartitionId(lane.partition);
-        cluster.config().partition(partition)?.0.retention.0.segment?;
+        cluster.config().partition(partition)?.0.retention.segment?;
         let bases = cluster.segment_bases(BrokerId(lane.broker), partition);
         Some(((lane.broker, lane.partition), bases.iter().map(|base| base.0).collect()))
     };

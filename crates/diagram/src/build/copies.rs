@@ -60,7 +60,7 @@ pub(super) fn remote_storage(cluster: &Cluster, scene: &Scene) -> Option<CopyRow
         }
         (id.0, cells.values().cloned().collect())
     };
-    cluster.deployment().has_tiered_topics().then(|| CopyRow {
+    cluster.config().has_tiered_topics().then(|| CopyRow {
         holder: Holder::RemoteStorage,
         is_down: cluster.is_remote_storage_down(),
         lanes: cluster.partitions().filter(|id| cluster.is_tiered(*id)).map(lane).collect(),

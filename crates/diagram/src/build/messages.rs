@@ -10,7 +10,7 @@ use highwater_engine::network::{InFlight, Message, MessageId, MetadataUpdate};
 use highwater_messages::caption::MessageWord;
 use highwater_messages::record_label;
 use highwater_protocol::ErrorCode;
-use highwater_protocol::control::heartbeat::HeartbeatWish;
+use highwater_protocol::control::heartbeat::WantedState;
 use highwater_protocol::epoch_cache::EpochEnd;
 use highwater_protocol::fetch::FetchReply;
 
@@ -200,9 +200,9 @@ fn control(cluster: &Cluster, to: Node, message: &Message) -> Said {
         Message::Register(_) => Said::request(MessageWord::Register),
         Message::RegisterAnswer(Ok(_)) => Said::answer(MessageWord::Registered),
         Message::RegisterAnswer(Err(error)) => Said::refusal(error.name()),
-        Message::Heartbeat(beat) => Said::request(match beat.wish {
-            HeartbeatWish::ShutDown | HeartbeatWish::FenceAndShutDown => MessageWord::WantShutdown,
-            HeartbeatWish::Run | HeartbeatWish::Fence => MessageWord::Ready,
+        Message::Heartbeat(beat) => Said::request(match beat.wanted {
+            WantedState::ShutDown | WantedState::FenceAndShutDown => MessageWord::WantShutdown,
+            WantedState::Run | WantedState::Fence => MessageWord::Ready,
         }),
         Message::MayShutdown => Said::answer(MessageWord::MayShutdown),
         Message::MetadataRecords(update) => {

@@ -8,14 +8,14 @@ use super::Diagram;
 
 /// The name of a node's rack.
 pub(super) fn rack<'a>(diagram: &'a Diagram<'_>, node: Node) -> Option<&'a str> {
-    let deployment = &diagram.subject.deployment;
-    deployment.rack_of(&brokers(diagram), node).map(|rack| deployment.rack_name(rack))
+    let config = &diagram.subject.config;
+    config.rack_of(node).map(|rack| config.rack_name(rack))
 }
 
 /// Where a controller runs.
 pub(super) fn of_controller(diagram: &Diagram<'_>, id: u8) -> Option<String> {
     match brokers(diagram).get(usize::from(id) - 1) {
-        Some(broker) if diagram.subject.deployment.is_combined => {
+        Some(broker) if diagram.subject.config.is_combined => {
             Some(hosts::with_broker(diagram.locale.lang, diagram.locale.id(*broker)))
         }
         _ => rack(diagram, Node::Voter(BrokerId(id)))

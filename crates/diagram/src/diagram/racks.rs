@@ -20,14 +20,14 @@ pub(super) fn regions<'a>(diagram: &'a Diagram<'_>) -> Vec<&'a str> {
     if diagram.is_collapsed() {
         return Vec::new();
     }
-    let all = diagram.subject.deployment.distinct_racks().map(|(_, name)| name);
+    let all = diagram.subject.config.distinct_racks().map(|(_, name)| name);
     let brokers = diagram.scene.brokers.iter().map(|it| Node::Broker(BrokerId(it.id)));
     let nodes = brokers.chain(voters(diagram));
     let used: Vec<&str> =
         all.filter(|name| nodes.clone().any(|it| rack(diagram, it) == Some(name))).collect();
     let needed = (diagram.scene.brokers.len() + used.len()) as i32 * ROW + REST;
     let has_room = diagram.is_detailed || needed <= diagram.size.height;
-    let has_brokers = !diagram.subject.deployment.racks.is_empty();
+    let has_brokers = !diagram.subject.config.racks.is_empty();
     if used.len() > 1 && has_room && has_brokers { used } else { Vec::new() }
 }
 

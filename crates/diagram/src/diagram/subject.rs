@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 
 use highwater_engine::command::Stop;
-use highwater_engine::deployment::Deployment;
+use highwater_engine::config::ClusterConfig;
 use highwater_engine::event::{Event, Fact};
 use highwater_engine::host::HostAction;
 use highwater_engine::{Cluster, Node};
@@ -40,7 +40,7 @@ pub struct Subject {
     /// Whether a client can use a running broker that is not the leader: a follower in its rack, or a former leader.
     pub(super) has_strayed_client: bool,
     /// Node ids, racks and process roles.
-    pub(crate) deployment: Deployment,
+    pub(crate) config: ClusterConfig,
     /// Whether the run uses a feature that no release of Kafka has.
     pub(super) is_unreleased: bool,
     pub(super) has_traffic: bool,
@@ -104,7 +104,7 @@ impl Subject {
     pub fn add_run<'a>(&mut self, last: &Cluster, events: impl Iterator<Item = &'a Event>) {
         self.producer |= last.has_traffic() || crate::build::has_produced(last);
         self.has_traffic |= last.has_traffic();
-        self.deployment.clone_from(last.deployment());
+        self.config.clone_from(last.config());
         self.consumer |= last.consumer().is_some();
         self.has_strayed_client |= last.read_replica().is_some();
         let running = last.members().iter().filter(|member| member.is_up);

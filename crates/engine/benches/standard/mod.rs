@@ -3,12 +3,9 @@
 use std::rc::Rc;
 
 use highwater_engine::command::{Command, Produce};
-use highwater_engine::config::{
-    ClusterConfig, Controllers, PartitionId, Preload, Timings, TopicConfig,
-};
+use highwater_engine::config::{ClusterConfig, Controllers, PartitionId, Preload, TopicConfig};
 use highwater_engine::consumer::LogEdge;
 use highwater_engine::group::GroupConfig;
-use highwater_engine::table::Rare;
 use highwater_engine::{Cluster, Event};
 use highwater_protocol::{BrokerId, Generation, LeaderEpoch};
 
@@ -42,7 +39,7 @@ pub(crate) fn start(company: Company) -> Cluster {
         }
     });
     Cluster::start(ClusterConfig {
-        generation: Generation::Strict,
+        kafka: Generation::Strict.into(),
         brokers: brokers.to_vec(),
         topics,
         preloads: vec![Preload {
@@ -51,11 +48,11 @@ pub(crate) fn start(company: Company) -> Cluster {
             count: 10,
             epoch: LeaderEpoch(0),
         }],
-        timings: Timings::defaults(),
         fetch_records_max: 1000,
         placement_seed: 17,
         controllers: company.controllers,
-        group: Rare(group),
+        group,
+        ..ClusterConfig::default()
     })
     .expect("a valid configuration")
 }
@@ -68,8 +65,8 @@ pub(crate) fn names(count: usize) -> Vec<Rc<str>> {
 /// Writes a batch of each name and returns how many events there were.
 pub(crate) fn write(cluster: &mut Cluster, names: &[Rc<str>], out: &mut Vec<Event>) -> usize {
     for name in names {
-        let wish = Command::Produce(Produce::new(Rc::clone(name), ORDERS));
-        cluster.submit(&wish, out).expect("accepted");
+        let write = Command::Produce(Produce::new(Rc::clone(name), ORDERS));
+        cluster.submit(&write, out).expect("accepted");
         while !cluster.producer_is_idle() {
             cluster.step(out);
         }

@@ -30,21 +30,20 @@ impl Broker {
     /// It has started, and will look for records to delete if a topic has such.
     pub(super) fn remind_of_old_records(&self, turn: &mut Turn<'_>) {
         let topics = &turn.config.topics;
-        let cleans = topics.iter().any(|topic| topic.retention.0.policy.compacts());
+        let cleans = topics.iter().any(|topic| topic.retention.policy.compacts());
         self.schedule_remote_log_task(turn);
         // A check that can't delete anything would only interrupt the skipping of time.
         let needs_check = |retention: Retention| {
             let time = retention.time.filter(|time| *time != UNLIMITED_TIME);
             Retention { time, ..retention } != Retention::default()
         };
-        if topics.iter().any(|topic| needs_check(topic.retention.0))
-            || turn.hosts.storage.0.has_old_records
-            || turn.hosts.deployment.has_tiered_topics()
-            || turn.hosts.deployment.capacity.0.topics.values().any(|it| it.retention.is_some())
+        if topics.iter().any(|topic| needs_check(topic.retention))
+            || turn.hosts.storage.has_old_records
+            || turn.config.has_tiered_topics()
+            || turn.config.capacity.topics.values().any(|it| it.retention.is_some())
         {
             self.remind(
-                turn.now
-                    + turn.hosts.deployment.brokers.initial_task_delay.0.unwrap_or(FIRST_CHECK),
+                turn.now + turn.config.broker_settings.initial_task_delay.unwrap_or(FIRST_CHECK),
                 BrokerTimer::Retention,
                 turn,
             );
@@ -87,7 +86,7 @@ impl Broker {
 
     pub(super) fn schedule_retention_check(&self, turn: &mut Turn<'_>) {
         let interval =
-            turn.hosts.deployment.brokers.retention_check_interval.0.unwrap_or(CHECK_INTERVAL);
+            turn.config.broker_settings.retention_check_interval.unwrap_or(CHECK_INTERVAL);
         self.remind(turn.now + interval, BrokerTimer::Retention, turn);
     }
 
@@ -128,7 +127,7 @@ impl Broker {
         );
         let records = log.entries().iter().map(|entry| keyed(ledger, entry.record));
         let records: Vec<_> = records.collect();
-        let mut cleaned = self.disk.cleaned.0.remove(&partition).unwrap_or_default();
+        let mut cleaned = self.disk.cleaned.remove(&partition).unwrap_or_default();
         let mut gone = Vec::new();
         let is_overdue = lag.is_over(&segments, cleaned.first_dirty, turn.run_time().elapsed());
         if cleaned.is_due(start, &records, to, is_overdue) {
@@ -136,7 +135,7 @@ impl Broker {
                 (turn.run_time().elapsed(), retention.tombstones.unwrap_or(DELETE_RETENTION));
             gone = cleaned.clean(start, &records, to, times);
         }
-        self.disk.cleaned.0.insert(partition, cleaned);
+        self.disk.cleaned.insert(partition, cleaned);
         let Some(replica) = self.replica_mut(partition).filter(|_| !gone.is_empty()) else {
             return;
         };
@@ -151,15 +150,13 @@ impl Broker {
     /// Its copies, and how much their topics keep.
     fn kept(&self, turn: &Turn<'_>) -> Vec<(PartitionId, Kept)> {
         let topic = |id: &PartitionId| {
-            let (topic, _) = turn
-                .config
-                .partition(*id)
-                .filter(|_| turn.hosts.deployment.tiering_of(turn.config, *id).is_none())?;
+            let (topic, _) =
+                turn.config.partition(*id).filter(|_| turn.config.tiering_of(*id).is_none())?;
             Some((
                 *id,
                 (
                     Hosts::retention(turn.config, *id),
-                    topic.compaction_lag.0,
+                    topic.compaction_lag,
                     turn.hosts.roll_time(turn.config, *id),
                 ),
             ))
@@ -182,11 +179,8 @@ impl crate::Cluster {
     ) -> Vec<Offset> {
         let found = self.replica(broker, partition).zip(self.config().partition(partition));
         let Some((replica, (topic, _))) = found else { return Vec::new() };
-        let kept = (
-            topic.retention.0,
-            topic.compaction_lag.0,
-            self.hosts.roll_time(self.config(), partition),
-        );
+        let kept =
+            (topic.retention, topic.compaction_lag, self.hosts.roll_time(self.config(), partition));
         let segments = if self.is_tiered(partition) {
             local_segments(&replica.log, kept.0, kept.2, self.ledger())
         } else {
@@ -215,7 +209,7 @@ pub(super) fn check_batch_key(
     turn: &Turn<'_>,
 ) -> Result<(), ErrorCode> {
     let topic = turn.config.partition(partition);
-    let policy = topic.map_or(CleanupPolicy::Delete, |(topic, _)| topic.retention.0.policy);
+    let policy = topic.map_or(CleanupPolicy::Delete, |(topic, _)| topic.retention.policy);
     let ledger: &Ledger = turn.ledger;
     let is_marker = matches!(ledger.batch(batch).part, TransactionPart::Marker(..));
     // An external batch can be the copy of a preloaded one, whose keys are not modelled.

@@ -10,7 +10,7 @@ use crate::event::Fact;
 use crate::turn::Turn;
 
 fn flush_policy(partition: PartitionId, turn: &Turn<'_>) -> FlushPolicy {
-    let policies = &turn.hosts.deployment.flush_policies;
+    let policies = &turn.config.flush_policies;
     let topic = turn.config.partition(partition).filter(|_| !policies.is_empty());
     topic.and_then(|(topic, _)| policies.get(&topic.name)).copied().unwrap_or_default()
 }
@@ -29,9 +29,8 @@ impl Broker {
             Some(log.end())
         } else {
             let topic = turn.config.partition(partition);
-            let active = topic.and_then(|(topic, _)| {
-                topic.retention.0.active_segment(log.rolled_at(), log.end())
-            });
+            let active = topic
+                .and_then(|(topic, _)| topic.retention.active_segment(log.rolled_at(), log.end()));
             let rolled = active.filter(|base| log.recovery_point() < *base);
             rolled
                 .map(|base| batch_start(log, base, turn))
@@ -44,7 +43,7 @@ impl Broker {
             turn.hosts.flushed_at.insert((self.id, partition), turn.now);
         }
         let has_writeback =
-            turn.kafka().has_writeback() && turn.hosts.deployment.brokers.has_writeback;
+            turn.kafka().has_writeback() && turn.config.broker_settings.has_writeback;
         if has_writeback && turn.hosts.dirty.insert((self.id, partition)) {
             turn.effects.timer(writeback_at(turn.now), Timer::Writeback(self.id, partition));
         }
@@ -74,7 +73,7 @@ impl Broker {
     }
 
     pub(super) fn schedule_flush(&self, turn: &mut Turn<'_>) {
-        if let Some(interval) = turn.hosts.deployment.brokers.flush_scheduler_interval {
+        if let Some(interval) = turn.config.broker_settings.flush_scheduler_interval {
             self.remind(turn.now + interval, BrokerTimer::Flush, turn);
         }
     }

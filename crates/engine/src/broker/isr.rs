@@ -1,4 +1,4 @@
-//! Who is in the ISR of the partitions that a broker leads, and how its wishes travel to the controller: one request at a
+//! Who is in the ISR of the partitions that a broker leads, and how its requests travel to the controller: one request at a
 //! time, with everything that waited for its turn.
 //!
 //! Who may be in the ISR is decided in `highwater_protocol::leading`, what an answer does to it in

@@ -34,7 +34,7 @@ impl Broker {
             self.stop_leading(partition, turn);
         }
         if turn.kafka().has_log_dir_report_timeout() {
-            let at = turn.now + turn.hosts.deployment.brokers.log_dir_failure_timeout;
+            let at = turn.now + turn.config.broker_settings.log_dir_failure_timeout;
             self.remind(at, BrokerTimer::GiveUp(BrokerTimeout::LogDirReport), turn);
         }
         self.report_offline_replicas(turn);
@@ -42,10 +42,7 @@ impl Broker {
 
     /// Kafka repeats this in every heartbeat. Here it is sent whenever the controller may not know.
     pub(super) fn report_offline_replicas(&self, turn: &mut Turn<'_>) {
-        if turn.hosts.deployment.log_dirs > 1
-            && self.is_up()
-            && turn.kafka().reports_log_dir_failure()
-        {
+        if turn.config.log_dirs > 1 && self.is_up() && turn.kafka().reports_log_dir_failure() {
             turn.send(Node::Controller, Message::OfflineReplicas(self.offline_replicas(turn)));
         }
     }
@@ -68,7 +65,7 @@ impl Broker {
                 self.disk.log_dir
             }
         };
-        (1..=turn.hosts.deployment.log_dirs).map(state).collect()
+        (1..=turn.config.log_dirs).map(state).collect()
     }
 
     fn offline_replicas(&self, turn: &Turn<'_>) -> Vec<PartitionId> {

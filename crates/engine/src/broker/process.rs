@@ -5,7 +5,7 @@
 use std::rc::Rc;
 
 use highwater_protocol::connection::RequestHandling;
-use highwater_protocol::control::heartbeat::{HeartbeatWish, MetadataOffset};
+use highwater_protocol::control::heartbeat::{MetadataOffset, WantedState};
 use highwater_protocol::control::{IncarnationId, RegisterBroker};
 use highwater_protocol::controller::{BrokerHeartbeat, SHUTDOWN_RETRY_BACKOFF};
 use highwater_protocol::lag::{Millis, shrink_check_period};
@@ -67,9 +67,9 @@ impl Broker {
         BrokerHeartbeat {
             broker: self.id,
             epoch: self.epoch.unwrap_or_default(),
-            wish: match self.process {
-                Process::ShuttingDown => HeartbeatWish::ShutDown,
-                _ => HeartbeatWish::Run,
+            wanted: match self.process {
+                Process::ShuttingDown => WantedState::ShutDown,
+                _ => WantedState::Run,
             },
             metadata_offset: MetadataOffset(self.image.offset),
         }
@@ -158,7 +158,7 @@ impl Broker {
         let ready =
             turn.now + turn.config.timings.boot + self.recover_logs(ended, turn).unwrap_or(0);
         self.remind(ready, BrokerTimer::Register, turn);
-        let configured = turn.hosts.deployment.brokers.registration_timeout;
+        let configured = turn.config.broker_settings.registration_timeout;
         if let Some(timeout) =
             registration_timeout(turn.kafka(), configured, turn.config.timings.session_timeout)
         {
@@ -171,10 +171,10 @@ impl Broker {
         if self.is_recovering_logs(turn) {
             return;
         }
-        turn.hosts.storage.0.recoveries.remove(&self.id);
+        turn.hosts.storage.recoveries.remove(&self.id);
         let previous = recovery::previous_broker_epoch(&self.found_log_dirs(turn));
         let process = IncarnationId(self.incarnation);
-        let rack = turn.hosts.deployment.rack_of_broker(&turn.config.brokers, self.id);
+        let rack = turn.config.rack_of_broker(self.id);
         let request =
             RegisterBroker { rack, ..RegisterBroker::of_process(self.id, process, previous) };
         if !turn.send(Node::Controller, Message::Register(request)) {

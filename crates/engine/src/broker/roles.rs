@@ -187,7 +187,7 @@ impl Broker {
     pub(crate) fn replace_disk(&mut self, turn: &mut Turn<'_>) {
         self.disk.log_dir = LogDir::Unmarked;
         turn.hosts.faults.retain(|(id, _), _| *id != self.id);
-        turn.hosts.storage.0.deleted.retain(|it| it.dir.0 != self.id);
+        turn.hosts.storage.deleted.retain(|it| it.dir.0 != self.id);
         turn.hosts.new_disks.insert(self.id, self.incarnation);
         let partitions: Vec<PartitionId> = self.replicas.keys().copied().collect();
         for partition in partitions {
@@ -215,7 +215,7 @@ impl Broker {
         self.settled.remove(&partition);
         self.lag.remove(&partition);
         self.producers.remove(&partition);
-        self.disk.cleaned.0.remove(&partition);
+        self.disk.cleaned.remove(&partition);
         self.disk.high_watermarks.remove(&partition);
     }
 }

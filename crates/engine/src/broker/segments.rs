@@ -24,14 +24,14 @@ impl Broker {
         turn: &mut Turn<'_>,
     ) {
         let Some(log) = self.replica(partition).map(|it| &it.log) else { return };
-        let limits = turn.hosts.deployment.capacity.0.topic(turn.config, partition);
+        let limits = turn.config.topic_sizes(partition);
         let Some(gone) = self.delete_bytes(partition, log, (limits, retention_time), 0, turn)
         else {
             return;
         };
         let to = first_kept(log, gone, turn);
         if self.leads(partition) {
-            turn.ledger.sizes.0.delete(log.entries(), gone);
+            turn.ledger.sizes.delete(log.entries(), gone);
         }
         if log.start() < to {
             self.delete_records(partition, to, turn);
@@ -47,7 +47,7 @@ impl Broker {
         kept: u64,
         turn: &mut Turn<'_>,
     ) -> Option<u64> {
-        let (sizes, own) = (&turn.ledger.sizes.0, turn.hosts.storage.0.log(self.id, partition));
+        let (sizes, own) = (&turn.ledger.sizes, turn.hosts.storage.log(self.id, partition));
         // What is stored before the entries of this size at the end of the log.
         let before =
             |bytes: u64| own.stored.saturating_sub(bytes.saturating_add_signed(own.received));
@@ -58,10 +58,10 @@ impl Broker {
         let expired = if deletes_during_copy(turn) { expired } else { expired.min(before(0)) };
         let bytes = Some(limits.deletable(&spans, eligible, expired)).filter(|it| *it > 0)?;
         let until = turn.run_time()
-            + turn.hosts.deployment.brokers.segment_delete_delay.0.unwrap_or(DELETE_DELAY);
+            + turn.config.broker_settings.segment_delete_delay.unwrap_or(DELETE_DELAY);
         let dir = (self.id, turn.hosts.dir_of(self.id, partition));
-        turn.hosts.storage.0.deleted.push(DeletedFiles { dir, bytes, until });
-        turn.hosts.storage.0.log_mut(self.id, partition).stored -= bytes;
+        turn.hosts.storage.deleted.push(DeletedFiles { dir, bytes, until });
+        turn.hosts.storage.log_mut(self.id, partition).stored -= bytes;
         Some(
             sizes
                 .sum(log.entries())
@@ -79,15 +79,13 @@ impl Broker {
         time: Option<Millis>,
         turn: &mut Turn<'_>,
     ) -> (Offset, bool) {
-        let (uploaded, partial) = turn.hosts.remote.0.uploaded(partition, log);
-        let pending =
-            turn.ledger.sizes.0.sum(log.range(uploaded, log.end())).saturating_sub(partial);
-        let limits =
-            tiering.local_sizes(turn.hosts.deployment.capacity.0.topic(turn.config, partition));
+        let (uploaded, partial) = turn.hosts.remote.uploaded(partition, log);
+        let pending = turn.ledger.sizes.sum(log.range(uploaded, log.end())).saturating_sub(partial);
+        let limits = tiering.local_sizes(turn.config.topic_sizes(partition));
         // What a follower has of the next entry may not be uploaded.
-        let own = turn.hosts.storage.0.log(self.id, partition);
+        let own = turn.hosts.storage.log(self.id, partition);
         let is_uploaded =
-            |next| turn.hosts.remote.0.has_bytes(partition, (log.end(), next), own.received as u64);
+            |next| turn.hosts.remote.has_bytes(partition, (log.end(), next), own.received as u64);
         let is_copying =
             own.received > 0 && !(deletes_during_copy(turn) && own.next.is_some_and(is_uploaded));
         let gone =
@@ -106,21 +104,21 @@ impl Broker {
         last_stable: Offset,
         turn: &mut Turn<'_>,
     ) -> [Offset; 2] {
-        let (sizes, stored) = (&turn.ledger.sizes.0, turn.hosts.log_size(self.id, partition));
+        let (sizes, stored) = (&turn.ledger.sizes, turn.hosts.log_size(self.id, partition));
         let stable = stored.saturating_sub(sizes.sum(log.range(last_stable, log.end())));
         let closed = if log.rolled_at() == log.end() {
             stable
         } else {
-            let topic = turn.hosts.deployment.capacity.0.topic(turn.config, partition);
+            let topic = turn.config.topic_sizes(partition);
             topic.rolled(&sizes.spans(log.entries(), stored), stable.saturating_sub(1))
         };
         let bytes = sizes.sum(log.entries()).saturating_sub(stored - closed);
         let end = first_kept(log, bytes, turn).min(last_stable);
         if let Some(next) = log.entry(end) {
-            let partial = turn.hosts.remote.0.partial.get_or_insert_with(next.record, || 0);
+            let partial = turn.hosts.remote.partial.get_or_insert_with(next.record, || 0);
             *partial = (bytes - sizes.sum(log.range(log.start(), end))).max(*partial);
         }
-        [turn.hosts.remote.0.uploaded(partition, log).0, end]
+        [turn.hosts.remote.uploaded(partition, log).0, end]
     }
 
     /// Applies total retention to the segments that are only remote, and returns the new log start offset.
@@ -133,65 +131,54 @@ impl Broker {
     ) -> Offset {
         let total: u64 = log.entries().iter().map(|it| turn.ledger.retained_size(it.record)).sum();
         let remote = total.saturating_sub(turn.hosts.log_size(self.id, partition));
-        let spans = turn.ledger.sizes.0.spans(log.entries(), total);
+        let spans = turn.ledger.sizes.spans(log.entries(), total);
         let expired = expired(&spans, time, turn.run_time().timestamp());
-        let bytes @ 1.. = turn
-            .hosts
-            .deployment
-            .capacity
-            .0
-            .topic(turn.config, partition)
-            .deletable(&spans, remote, expired)
+        let bytes @ 1.. = turn.config.topic_sizes(partition).deletable(&spans, remote, expired)
         else {
             return log.start();
         };
-        let gone = turn.ledger.sizes.0.sum(log.entries()) - (total - bytes);
-        turn.ledger.sizes.0.delete(log.entries(), gone);
+        let gone = turn.ledger.sizes.sum(log.entries()) - (total - bytes);
+        turn.ledger.sizes.delete(log.entries(), gone);
         first_kept(log, gone, turn).min(log.local_start())
     }
 
     /// Starts log recovery, if there is any to do at a known speed, and returns how long it takes.
     pub(super) fn recover_logs(&self, ended: Shutdown, turn: &mut Turn<'_>) -> Option<Millis> {
         let (broker, now, hosts) = (self.id, turn.run_time(), &mut *turn.hosts);
-        hosts.storage.0.deleted.retain(|it| it.dir.0 != broker);
-        let was_interrupted = hosts.storage.0.recoveries.remove(&broker).is_some();
+        hosts.storage.deleted.retain(|it| it.dir.0 != broker);
+        let was_interrupted = hosts.storage.recoveries.remove(&broker).is_some();
         let speed = hosts
             .limit(broker, Limit::DiskSpeed)
             .filter(|_| was_interrupted || ended == Shutdown::Unclean)?;
         let to_read = |id: &PartitionId| {
-            let log = hosts.storage.0.log(broker, *id);
-            hosts
-                .deployment
-                .capacity
-                .0
-                .topic(turn.config, *id)
-                .to_recover(log.stored, log.since_checkpoint)
+            let log = hosts.storage.log(broker, *id);
+            turn.config.topic_sizes(*id).to_recover(log.stored, log.since_checkpoint)
         };
         let bytes = self.replicas.keys().map(to_read).sum();
         let time = time_for(bytes, speed.bytes).filter(|it| *it > 0)?;
-        hosts.storage.0.recoveries.insert(broker, now..now + time);
+        hosts.storage.recoveries.insert(broker, now..now + time);
         turn.fact(Fact::LogRecoveryStarted { broker, bytes, time });
         Some(time)
     }
 
     pub(super) fn is_recovering_logs(&self, turn: &Turn<'_>) -> bool {
-        turn.hosts.storage.0.recoveries.get(&self.id).is_some_and(|it| turn.run_time() < it.end)
+        turn.hosts.storage.recoveries.get(&self.id).is_some_and(|it| turn.run_time() < it.end)
     }
 }
 
 /// Whether a follower deletes bytes of the entry that it is copying. That would end the skips of released links elsewhere.
 fn deletes_during_copy(turn: &Turn<'_>) -> bool {
-    turn.hosts.deployment.capacity.0.fast_forward != FastForward::Basic
+    turn.config.capacity.fast_forward != FastForward::Basic
 }
 
 /// Whether even the newest byte of a log is older than a retention time.
 fn has_expired(log: &ReplicaLog, time: Option<Millis>, turn: &Turn<'_>) -> bool {
-    expired(&turn.ledger.sizes.0.spans(log.entries(), 1), time, turn.run_time().timestamp()) > 0
+    expired(&turn.ledger.sizes.spans(log.entries(), 1), time, turn.run_time().timestamp()) > 0
 }
 
 /// The first entry that is not wholly within the first so many bytes.
 fn first_kept(log: &ReplicaLog, bytes: u64, turn: &Turn<'_>) -> Offset {
     log.start()
-        .plus(turn.ledger.sizes.0.count_within(log.entries().iter(), bytes))
+        .plus(turn.ledger.sizes.count_within(log.entries().iter(), bytes))
         .min(log.high_watermark())
 }

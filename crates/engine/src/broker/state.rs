@@ -19,7 +19,7 @@ use crate::ids::BatchId;
 use crate::image::MetadataImage;
 use crate::ledger::Append;
 use crate::network::IsrRequest;
-use crate::table::{Rare, SmallMap, SmallSet};
+use crate::table::{SmallMap, SmallSet};
 
 /// The state of a broker's process.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
@@ -90,7 +90,7 @@ pub struct Disk {
     /// `replication-offset-checkpoint`.
     pub high_watermarks: SmallMap<PartitionId, Offset>,
     /// How far its logs were compacted (`cleaner-offset-checkpoint`), and when tombstones may go.
-    pub cleaned: Rare<SmallMap<PartitionId, CleanedLog>>,
+    pub cleaned: SmallMap<PartitionId, CleanedLog>,
     /// The log directory, with `.kafka_cleanshutdown` or without.
     pub log_dir: LogDir,
 }

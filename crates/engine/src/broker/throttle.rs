@@ -33,7 +33,7 @@ impl Broker {
     /// How many entries have reached a follower with all their bytes.
     fn transferred(&self, partition: PartitionId, request: &FetchRequest, turn: &Turn<'_>) -> u32 {
         let Some(replica) = self.replica(partition) else { return 0 };
-        let storage = &turn.hosts.storage.0;
+        let storage = &turn.hosts.storage;
         let is_in_sync =
             replica.leadership().is_some_and(|it| it.isr.maximal().contains(request.replica));
         let tolerance = if is_in_sync { storage.tolerance(partition) } else { 0 };
@@ -41,7 +41,6 @@ impl Broker {
             tolerance.saturating_add_signed(storage.log(request.replica, partition).received);
         turn.ledger
             .sizes
-            .0
             .count_within(replica.log.range(request.offset, replica.log.end()).iter(), bytes)
     }
 

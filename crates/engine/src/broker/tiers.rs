@@ -20,25 +20,22 @@ use crate::turn::Turn;
 
 impl Broker {
     pub(super) fn schedule_remote_log_task(&self, turn: &mut Turn<'_>) {
-        if turn.hosts.deployment.has_tiered_topics() {
+        if turn.config.has_tiered_topics() {
             let interval =
-                turn.hosts.deployment.brokers.remote_log_task_interval.0.unwrap_or(TASK_INTERVAL);
+                turn.config.broker_settings.remote_log_task_interval.unwrap_or(TASK_INTERVAL);
             self.remind(turn.now + interval, BrokerTimer::RemoteLog, turn);
         }
     }
 
     fn tiered_partitions(&self, turn: &Turn<'_>) -> Vec<(PartitionId, Tiering)> {
-        self.replicas
-            .keys()
-            .filter_map(|id| Some((*id, turn.hosts.deployment.tiering_of(turn.config, *id)?)))
-            .collect()
+        self.replicas.keys().filter_map(|id| Some((*id, turn.config.tiering_of(*id)?))).collect()
     }
 
     /// Uploads the closed segments of the partitions that it leads, and applies their total retention.
     pub(crate) fn run_remote_log_task(&mut self, turn: &mut Turn<'_>) {
         for (partition, _) in self.tiered_partitions(turn) {
             if self.acting_leader(partition).is_some()
-                && !turn.hosts.remote.0.is_down
+                && !turn.hosts.remote.is_down
                 && !turn.hosts.is_offline(self.id, partition)
             {
                 self.upload(partition, turn);
@@ -65,8 +62,7 @@ impl Broker {
                 .chain((log.rolled_at() == log.end()).then_some(log.end()))
                 .collect()
         };
-        if let Some(offsets) =
-            turn.hosts.remote.0.log_mut(partition).upload(log, &bases, last_stable)
+        if let Some(offsets) = turn.hosts.remote.log_mut(partition).upload(log, &bases, last_stable)
         {
             turn.fact(Fact::SegmentsUploaded {
                 partition,
@@ -83,7 +79,7 @@ impl Broker {
         let to = if is_measured_in_bytes(partition, log, turn) {
             self.delete_remote_bytes(partition, log, retention.time, turn)
         } else {
-            let remote = turn.hosts.remote.0.log_mut(partition);
+            let remote = turn.hosts.remote.log_mut(partition);
             let own = remote
                 .segments()
                 .filter(|it| log.is_remote(it.base) && log.entry(it.base) == it.entry(it.base));
@@ -111,7 +107,7 @@ impl Broker {
         }
         if let Some(segments @ 1..) = self
             .replica(partition)
-            .map(|it| turn.hosts.remote.0.log_mut(partition).delete_unreferenced(&it.log))
+            .map(|it| turn.hosts.remote.log_mut(partition).delete_unreferenced(&it.log))
         {
             turn.fact(Fact::RemoteSegmentsDeleted { partition, broker: self.id, segments });
         }
@@ -135,14 +131,14 @@ impl Broker {
                     ),
                     log.high_watermark(),
                 );
-                let (uploaded, _) = turn.hosts.remote.0.uploaded(partition, log);
+                let (uploaded, _) = turn.hosts.remote.uploaded(partition, log);
                 let [to, expired] = [uploaded.min(committed), committed].map(|limit| {
                     retention.new_start(&segments, log.end(), limit, turn.run_time().elapsed())
                 });
-                if let Some(bytes) = turn.hosts.storage.0.logs.get_mut(&(broker, partition)) {
+                if let Some(bytes) = turn.hosts.storage.logs.get_mut(&(broker, partition)) {
                     bytes.stored = bytes
                         .stored
-                        .saturating_sub(turn.ledger.sizes.0.sum(log.range(log.local_start(), to)));
+                        .saturating_sub(turn.ledger.sizes.sum(log.range(log.local_start(), to)));
                 }
                 (to, expired == log.end() && segments.last().is_some_and(|it| it.base == to))
             };
@@ -150,7 +146,6 @@ impl Broker {
             let is_remote = turn
                 .hosts
                 .remote
-                .0
                 .logs
                 .get(&partition)
                 .is_some_and(|it| it.segments().any(|it| it.base < to));
@@ -168,7 +163,7 @@ impl Broker {
     /// A new leader's log starts with the first remote segment that it finds.
     pub(super) fn find_log_start(&mut self, partition: PartitionId, turn: &mut Turn<'_>) {
         self.drop_disabled_tier(partition, turn);
-        if let Some(remote) = turn.hosts.remote.0.logs.get(&partition)
+        if let Some(remote) = turn.hosts.remote.logs.get(&partition)
             && let Some(replica) = self.replica_mut(partition)
         {
             remote.update_log_start(&mut replica.log);
@@ -179,9 +174,7 @@ impl Broker {
     /// Source: `ReplicaManager.handleOffsetOutOfRangeError` (3.8).
     fn drop_disabled_tier(&mut self, partition: PartitionId, turn: &mut Turn<'_>) {
         let Some(log) = self.replica(partition).map(|replica| &replica.log) else { return };
-        if log.start() < log.local_start()
-            && turn.hosts.deployment.tiering_of(turn.config, partition).is_none()
-        {
+        if log.start() < log.local_start() && turn.config.tiering_of(partition).is_none() {
             self.delete_records(partition, log.local_start(), turn);
         }
     }
@@ -198,9 +191,9 @@ impl Broker {
     /// Whether `follower.fetch.last.tiered.offset.enable` applies to this replica.
     /// Source: `ReplicaFetcherThread.shouldFetchFromLastTieredOffset`.
     fn skips_uploaded(&self, partition: PartitionId, turn: &Turn<'_>) -> bool {
-        turn.hosts.deployment.brokers.fetches_last_tiered_offset.0
+        turn.config.broker_settings.fetches_last_tiered_offset
             && turn.kafka().has_last_tiered_offset()
-            && turn.hosts.deployment.tiering_of(turn.config, partition).is_some()
+            && turn.config.tiering_of(partition).is_some()
             && self.replica(partition).is_some_and(|replica| replica.log.end() == Offset::ZERO)
     }
 
@@ -229,12 +222,9 @@ impl Broker {
     ) {
         let Some(replica) = self.acting_leader(partition) else { return };
         let start =
-            turn.hosts.remote.0.log_mut(partition).follower_start(&replica.log, skips_uploaded);
-        let bytes = if skips_uploaded {
-            turn.hosts.remote.0.uploaded(partition, &replica.log).1
-        } else {
-            0
-        };
+            turn.hosts.remote.log_mut(partition).follower_start(&replica.log, skips_uploaded);
+        let bytes =
+            if skips_uploaded { turn.hosts.remote.uploaded(partition, &replica.log).1 } else { 0 };
         turn.send(
             follower,
             Message::LocalStartAnswer {
@@ -255,7 +245,7 @@ impl Broker {
         bytes: u64,
         turn: &mut Turn<'_>,
     ) {
-        let (broker, remote) = (self.id, &turn.hosts.remote.0);
+        let (broker, remote) = (self.id, &turn.hosts.remote);
         let Some(log) = remote
             .logs
             .get(&partition)
@@ -273,7 +263,7 @@ impl Broker {
         let offsets = (log.start(), log.end());
         let from = std::mem::replace(&mut replica.log, log).end();
         if turn.ledger.has_sizes() {
-            *turn.hosts.storage.0.log_mut(broker, partition) =
+            *turn.hosts.storage.log_mut(broker, partition) =
                 LogBytes { received: bytes as i64, ..LogBytes::default() };
         }
         self.producers.remove(&partition);
@@ -289,7 +279,7 @@ impl Broker {
 fn is_measured_in_bytes(partition: PartitionId, log: &ReplicaLog, turn: &Turn<'_>) -> bool {
     turn.ledger.has_sizes()
         && turn.hosts.retains_bytes(turn.config, partition)
-        && turn.ledger.sizes.0.sum(log.entries()) > 0
+        && turn.ledger.sizes.sum(log.entries()) > 0
 }
 
 pub(super) fn local_segments(

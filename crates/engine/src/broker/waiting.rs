@@ -78,11 +78,7 @@ impl Broker {
         turn: &mut Turn<'_>,
     ) {
         if turn.ledger.is_external(batch) {
-            return turn.ledger.external.0.responses.push((
-                batch,
-                attempt,
-                result.ok().and(append),
-            ));
+            return turn.ledger.external.responses.push((batch, attempt, result.ok().and(append)));
         }
         let names = result.is_err_and(|error| client::names_leader(error, turn.kafka()));
         let partition = turn.ledger.batch(batch).partition;
@@ -107,7 +103,7 @@ impl Broker {
             }
             _ => {}
         }
-        let reader = request.member.0.map_or(Node::Consumer, Node::Member);
+        let reader = request.member.map_or(Node::Consumer, Node::Member);
         turn.send(reader, Message::ConsumerAnswer(request, result));
     }
 
@@ -117,7 +113,7 @@ impl Broker {
         turn: &Turn<'_>,
     ) -> Result<ConsumerAnswer, ErrorCode> {
         let replica = self.online_replica(request.partition, turn)?;
-        let rack = turn.hosts.client_rack.filter(|_| request.member.0.is_none());
+        let rack = turn.hosts.client_rack.filter(|_| request.member.is_none());
         if rack.is_some() && matches!(request.asks, Asks::Records(_)) {
             check_leader_epoch(request.leader_epoch, replica.leader_epoch)?;
         } else {
@@ -140,20 +136,19 @@ impl Broker {
                 }) {
                     return Ok(ConsumerAnswer::PreferredReplica(follower));
                 }
-                if turn.hosts.remote.0.withholds(&replica.log, position) {
+                if turn.hosts.remote.withholds(&replica.log, position) {
                     return Err(ErrorCode::UnknownServerError);
                 }
                 let mut entries = read::readable(&replica.log, last_stable, reader, position)?;
-                let reads = &turn.hosts.storage.0.reads;
+                let reads = &turn.hosts.storage.reads;
                 if !reads.is_empty()
                     && let Some(read) =
-                        reads.get(&(ledger.subscriber(request.member.0), request.partition))
+                        reads.get(&(ledger.subscriber(request.member), request.partition))
                 {
                     if read.is_out_of_range && read.offset == position {
                         return Err(ErrorCode::OffsetOutOfRange);
                     }
-                    entries =
-                        &entries[..read.fetchable(position, entries, &ledger.sizes.0) as usize];
+                    entries = &entries[..read.fetchable(position, entries, &ledger.sizes) as usize];
                 }
                 let aborted = match request.isolation {
                     Isolation::ReadCommitted => stable::aborted(ledger, &replica.log),

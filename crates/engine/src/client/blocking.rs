@@ -15,17 +15,17 @@ impl Producer {
     /// The producer has no metadata from now until a broker responds. Only Java's producer blocks for that reason.
     pub(crate) fn discard_metadata(&mut self) {
         if self.is_java() {
-            self.blocked_writes.0.get_or_insert_default();
+            self.blocked_writes.get_or_insert_default();
         }
     }
 
     pub(crate) fn lacks_metadata(&self) -> bool {
-        self.blocked_writes.0.is_some()
+        self.blocked_writes.is_some()
     }
 
     /// Whether the call of `send()` for a batch waits for metadata.
     pub(crate) fn is_blocked(&self, batch: BatchId) -> bool {
-        self.blocked_writes.0.as_ref().is_some_and(|blocked| blocked.contains(&batch))
+        self.blocked_writes.as_ref().is_some_and(|blocked| blocked.contains(&batch))
     }
 
     /// Blocks the call for a new batch if there is no metadata, and returns for how long at most.
@@ -34,16 +34,16 @@ impl Producer {
         batch: BatchId,
         turn: &mut Turn<'_>,
     ) -> Option<Millis> {
-        let blocked = self.blocked_writes.0.as_mut()?;
+        let blocked = self.blocked_writes.as_mut()?;
         if blocked.is_empty() {
             turn.fact(Fact::SendAwaitsMetadata);
         }
         blocked.push(batch);
-        Some(turn.hosts.deployment.producer_buffer.0.max_block())
+        Some(turn.config.producer_buffer.max_block())
     }
 
     pub(super) fn resume_blocked_writes(&mut self, turn: &mut Turn<'_>) {
-        for batch in self.blocked_writes.0.take().unwrap_or_default() {
+        for batch in self.blocked_writes.take().unwrap_or_default() {
             let Some(queue) = self.accumulator.queue_of(batch) else { continue };
             let timeout = self.accumulator.queues[queue].instance.delivery_timeout(turn);
             if let Some((pending, timeout)) = self.pending.get_mut(&batch).zip(timeout) {
@@ -60,7 +60,7 @@ impl Producer {
         }
         let was_blocked = self.is_blocked(batch);
         if was_blocked {
-            let time = turn.hosts.deployment.producer_buffer.0.max_block();
+            let time = turn.config.producer_buffer.max_block();
             turn.fact(Fact::SendTimedOut { time });
         }
         self.abandon(batch, ErrorCode::RequestTimedOut, turn);

@@ -1,13 +1,11 @@
 //! The errors that the producer has had in each partition since its last acknowledged write. No decision depends on them.
 
-use std::hash::{Hash, Hasher};
-
 use highwater_protocol::{ErrorCode, PartitionId};
 
 use crate::table::SmallMap;
 
 /// Why an attempt to write has failed.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub enum WriteError {
     /// The broker has answered with an error, or the client has put one in the place of its answer.
     Code(ErrorCode),
@@ -27,7 +25,7 @@ impl WriteError {
 }
 
 /// Why the producer gave up on a batch.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub enum FinalError {
     /// `delivery.timeout.ms` has passed.
     Expired,
@@ -38,7 +36,7 @@ pub enum FinalError {
 }
 
 /// What has gone wrong in one partition.
-#[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
+#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug, Default)]
 pub(crate) struct WriteErrors {
     /// The last error that led to a retry.
     pub(crate) retried: Option<WriteError>,
@@ -46,13 +44,9 @@ pub(crate) struct WriteErrors {
     pub(crate) failed: Option<FinalError>,
 }
 
-/// The errors by partition. They follow from the events, so a digest omits them.
-#[derive(Clone, PartialEq, Eq, Debug, Default)]
+/// The errors by partition.
+#[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
 pub(crate) struct RecentErrors(pub(crate) SmallMap<PartitionId, WriteErrors>);
-
-impl Hash for RecentErrors {
-    fn hash<H: Hasher>(&self, _: &mut H) {}
-}
 
 impl RecentErrors {
     pub(super) fn of(&mut self, partition: PartitionId) -> &mut WriteErrors {

@@ -35,7 +35,7 @@ impl Producer {
         turn.fact(Fact::ProducerCrashed);
         self.stop_traffic();
         self.discard_buffers();
-        for partition in self.traffic.0.buffering() {
+        for partition in self.traffic.buffering() {
             self.close_batch(partition, turn);
         }
         self.accumulator.queues.clear();
@@ -44,7 +44,7 @@ impl Producer {
         }
         self.metadata = ClientMetadata::default();
         self.errors = RecentErrors::default();
-        self.blocked_writes.0 = None;
+        self.blocked_writes = None;
         self.is_down = true;
     }
 
@@ -58,7 +58,7 @@ impl Producer {
     pub(crate) fn configure_like(&mut self, other: &Producer) {
         (self.client, self.accumulator.max_in_flight) =
             (other.client, other.accumulator.max_in_flight);
-        self.traffic.0.earlier.0 = other.traffic.0.records + other.traffic.0.buffered();
+        self.traffic.earlier = other.traffic.records + other.traffic.buffered();
         if let Some(is_on) = other.numbering.setting() {
             self.numbering.set(if is_on { Idempotence::On } else { Idempotence::Off });
         }

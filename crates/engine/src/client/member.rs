@@ -14,8 +14,6 @@ mod lost;
 mod sizes;
 mod workers;
 
-use std::hash::{Hash, Hasher};
-
 use highwater_protocol::group::{
     AUTO_COMMIT_INTERVAL, MemberGone, MemberId, POLL_RECORDS_MAX, polls_too_late,
 };
@@ -26,14 +24,14 @@ use highwater_protocol::{BrokerId, Offset, PartitionId, RecordId};
 
 use super::metadata::ClientMetadata;
 use crate::application::{ApplicationSettings, GroupName, Safeguard};
+use crate::config::ClusterConfig;
 use crate::consumer::Validation;
-use crate::deployment::Deployment;
 use crate::effects::ClientTimer;
 use crate::event::Fact;
 use crate::group::{CommitTime, GroupConfig};
 use crate::image::MetadataImage;
 use crate::network::Message;
-use crate::table::{Rare, SmallMap};
+use crate::table::SmallMap;
 use crate::turn::Turn;
 use crate::wait_log::Subscriber;
 use commits::CommitSent;
@@ -61,14 +59,6 @@ pub struct ReadPartition {
     pub(crate) waits_for: Option<BrokerId>,
 }
 
-/// When something began. An event says it, too, so a digest does without.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub(crate) struct Since(pub(crate) Millis);
-
-impl Hash for Since {
-    fn hash<H: Hasher>(&self, _: &mut H) {}
-}
-
 /// A record that was polled and not done.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub struct PolledRecord {
@@ -79,22 +69,22 @@ pub struct PolledRecord {
     /// The record.
     pub record: RecordId,
     /// When it was polled.
-    pub(crate) since: Since,
+    pub(crate) since: Millis,
     /// When the work on it is done, if it has begun.
     done_at: Option<Millis>,
     /// How long the record had waited when the running attempt started.
     pub(crate) wait: Option<Millis>,
     /// How often it has failed.
-    failed: Rare<u32>,
+    failed: u32,
     /// Whether the member has given up the partition since.
     is_late: bool,
     /// `None` if the record has no size.
-    pub(crate) part: Rare<Option<Part>>,
+    pub(crate) part: Option<Part>,
 }
 
 /// What a consumer has to tell the group's coordinator.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
-pub(crate) enum GroupWish {
+pub(crate) enum GroupRequest {
     Join,
     Leave(MemberGone),
 }
@@ -115,7 +105,7 @@ pub struct GroupConsumer {
     /// How much longer each record takes it.
     pub slow: Millis,
     /// What it wants to tell the coordinator.
-    pub(crate) wish: Option<GroupWish>,
+    pub(crate) group_request: Option<GroupRequest>,
     /// Since when its heartbeats go out.
     pub(crate) beats_since: Millis,
     /// Whether it has to join again when it polls next.
@@ -123,7 +113,7 @@ pub struct GroupConsumer {
     /// Whether it has asked to join and has no assignment yet.
     pub(crate) is_joining: bool,
     /// What it then keeps, if its coordinator has said that (KIP-848).
-    keeps: Rare<Option<Vec<PartitionId>>>,
+    keeps: Option<Vec<PartitionId>>,
     /// Its last assignment and the generation of that, which the sticky assignors send when it rejoins.
     last_assignment: (Vec<PartitionId>, u32),
     /// The index of its group.
@@ -137,7 +127,7 @@ pub struct GroupConsumer {
     /// Whether it has paused because its queue was full.
     is_backlogged: bool,
     /// When its last pause began.
-    paused: Since,
+    paused: Millis,
     /// Until when it waits for its workers before it revokes partitions.
     drain_deadline: Option<Millis>,
     closing: Option<Closing>,
@@ -147,7 +137,7 @@ pub struct GroupConsumer {
     is_rejected: bool,
     polled: Millis,
     /// The time since then that the nodes' clock does not show.
-    skipped_since_poll: Rare<Millis>,
+    skipped_since_poll: Millis,
     commits: Vec<CommitSent>,
     /// When it commits by itself.
     auto_commit: Millis,
@@ -167,11 +157,11 @@ impl GroupConsumer {
             reading: SmallMap::new(),
             work: Vec::new(),
             slow: 0,
-            wish: None,
+            group_request: None,
             beats_since: 0,
             must_join: false,
             is_joining: false,
-            keeps: Rare(None),
+            keeps: None,
             last_assignment: (Vec::new(), 0),
             config,
             group: 0,
@@ -179,13 +169,13 @@ impl GroupConsumer {
             isolation: Isolation::ReadUncommitted,
             application: ApplicationSettings::default(),
             is_backlogged: false,
-            paused: Since(0),
+            paused: 0,
             drain_deadline: None,
             closing: None,
             commit_deadline: None,
             is_rejected: false,
             polled: 0,
-            skipped_since_poll: Rare(0),
+            skipped_since_poll: 0,
             commits: Vec::new(),
             auto_commit: AUTO_COMMIT_INTERVAL,
             again: None,
@@ -195,9 +185,9 @@ impl GroupConsumer {
     }
 
     /// Applies the settings of its group that are not in [`GroupConfig`].
-    pub(crate) fn configure(&mut self, deployment: &Deployment, group: &GroupName) {
-        self.poll_limit = deployment.poll_limit(group);
-        self.isolation = deployment.isolation_level(group);
+    pub(crate) fn configure(&mut self, config: &ClusterConfig, group: &GroupName) {
+        self.poll_limit = config.poll_limit(group);
+        self.isolation = config.isolation_level(group);
     }
 
     /// Begins in the middle of things, with these partitions.
@@ -247,7 +237,7 @@ impl GroupConsumer {
         self.close(turn);
         let is_late = polls_too_late(
             self.polled,
-            turn.now + self.skipped_since_poll.0,
+            turn.now + self.skipped_since_poll,
             group.max_poll_interval,
         );
         if self.generation.is_some() && self.is_busy(turn.now) && is_late {
@@ -255,7 +245,7 @@ impl GroupConsumer {
             self.generation = None;
             self.must_join = true;
             let leaves = group.says_goodbye(turn.kafka());
-            self.wish = leaves.then_some(GroupWish::Leave(MemberGone::PolledTooLate));
+            self.group_request = leaves.then_some(GroupRequest::Leave(MemberGone::PolledTooLate));
         }
         self.set_alarm(turn);
     }
@@ -273,7 +263,7 @@ impl GroupConsumer {
     /// The time since the last poll of a member of the group that can't poll now.
     pub(crate) fn busy_for(&self, now: Millis) -> Option<Millis> {
         let is_at_risk = self.is_up && self.generation.is_some() && self.is_busy(now);
-        is_at_risk.then(|| (now + self.skipped_since_poll.0).saturating_sub(self.polled))
+        is_at_risk.then(|| (now + self.skipped_since_poll).saturating_sub(self.polled))
     }
 
     /// Whether the member has fetched records of a partition that it has not finished.
@@ -284,7 +274,7 @@ impl GroupConsumer {
 
     fn set_alarm(&mut self, turn: &mut Turn<'_>) {
         let deadline = (self.polled + self.config.max_poll_interval + 1)
-            .saturating_sub(self.skipped_since_poll.0);
+            .saturating_sub(self.skipped_since_poll);
         let deadline =
             Some(deadline).filter(|_| self.is_busy(turn.now) && self.generation.is_some());
         let done_at = self.work.iter().filter_map(|task| task.done_at).min();
@@ -315,7 +305,7 @@ impl GroupConsumer {
         if self.is_busy(turn.now) {
             return false;
         }
-        (self.polled, self.skipped_since_poll.0) = (turn.now, 0);
+        (self.polled, self.skipped_since_poll) = (turn.now, 0);
         // What it has committed is to be known before somebody begins there (KAFKA-14196).
         if self.must_join && !self.waits_for_commit(turn.now) {
             self.join_again(group, turn);
@@ -368,7 +358,7 @@ impl GroupConsumer {
                 turn.fact(Fact::Polled { member, partition, from, to });
             }
         }
-        got || !turn.hosts.storage.0.reads.is_empty() && self.poll_part(turn)
+        got || !turn.hosts.storage.reads.is_empty() && self.poll_part(turn)
     }
 
     /// Takes a broker's message.
@@ -419,7 +409,7 @@ impl GroupConsumer {
         let is_settled = |reading: &ReadPartition| {
             reading.position.is_some() && (reading.is_paused || reading.buffered.is_empty())
         };
-        self.wish.is_none()
+        self.group_request.is_none()
             && self.closing.is_none()
             && (!self.is_up
                 || (self.generation.is_some()

@@ -12,7 +12,7 @@ use crate::command::Node;
 use crate::effects::ClientTimer;
 use crate::image::{KnownLeader, MetadataImage, leaders};
 use crate::network::Message;
-use crate::table::{Rare, SmallMap};
+use crate::table::SmallMap;
 use crate::turn::Turn;
 
 /// What a client knows.
@@ -29,7 +29,7 @@ pub struct ClientMetadata {
     /// How many refreshes in a row brought nothing new.
     fruitless: u32,
     /// Since when it has found no broker to connect to.
-    failing_since: Rare<Option<Millis>>,
+    failing_since: Option<Millis>,
 }
 
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug, Default)]
@@ -71,11 +71,11 @@ impl ClientMetadata {
     /// Notes that there is a connection to a broker.
     pub(super) fn connect(&mut self, broker: BrokerId) {
         self.connected = self.connected.with(broker);
-        self.failing_since.0 = None;
+        self.failing_since = None;
     }
 
     pub(crate) fn unreachable_since(&self) -> Option<Millis> {
-        self.failing_since.0
+        self.failing_since
     }
 
     pub(crate) fn is_connected(&self, broker: BrokerId) -> bool {
@@ -143,7 +143,7 @@ impl ClientMetadata {
         self.refresh = Refresh::Idle;
         self.ended = Some(turn.now);
         self.fruitless += 1;
-        self.failing_since.0.get_or_insert(turn.now);
+        self.failing_since.get_or_insert(turn.now);
         if 0 < waits(None) {
             self.refresh(waits, turn);
         }

@@ -22,7 +22,7 @@ use crate::idempotence::Idempotence;
 use crate::ids::{BatchId, TransactionId};
 use crate::image::{KnownLeader, MetadataImage};
 use crate::network::Message;
-use crate::table::{Rare, SmallMap};
+use crate::table::SmallMap;
 use crate::traffic::TrafficState;
 use crate::transactions::TransactionPart;
 use crate::turn::Turn;
@@ -86,16 +86,16 @@ pub struct Producer {
     pub numbering: Numbering,
     /// What it knows of partitions' leaders.
     pub metadata: ClientMetadata,
-    pub(crate) traffic: Rare<TrafficState>,
+    pub(crate) traffic: TrafficState,
     pub(super) accumulator: Accumulator,
     pub(super) is_down: bool,
     /// The library whose defaults apply.
     pub(crate) client: Option<ClientLibrary>,
     pub(crate) errors: RecentErrors,
     /// The first record after each change of its settings during traffic. That takes a new `KafkaProducer`.
-    pub(crate) replaced_at: Rare<Vec<RecordId>>,
+    pub(crate) replaced_at: Vec<RecordId>,
     /// While the producer has no metadata, the writes whose calls of `send()` wait for it.
-    pub(super) blocked_writes: Rare<Option<Vec<BatchId>>>,
+    pub(super) blocked_writes: Option<Vec<BatchId>>,
 }
 
 /// How many batches wait for a broker, or at all.
@@ -115,7 +115,7 @@ impl Producer {
     pub(crate) fn conflicts_with_idempotence(&self, command: &Command) -> bool {
         let (acks, retries) = match command {
             Command::SetIdempotence(Idempotence::On) => {
-                let mut plans = self.traffic.0.running_sources().map(|source| source.plan);
+                let mut plans = self.traffic.running_sources().map(|source| source.plan);
                 return plans
                     .any(|plan| !sender::allows_idempotence(plan.traffic.acks, plan.retries));
             }
@@ -128,30 +128,30 @@ impl Producer {
     }
 
     /// Writes a batch.
-    pub(crate) fn produce(&mut self, wish: &Produce, turn: &mut Turn<'_>) {
-        let key = wish.key.as_ref();
-        let keyed = key.and_then(|key| self.partition_of(&key.name, wish.partition, turn));
-        let partition = keyed.unwrap_or(wish.partition);
-        let id = turn.ledger.open(wish.name.clone(), wish.count, partition, wish.acks);
-        turn.ledger.send_times.0.insert(id, (turn.now, turn.now));
+    pub(crate) fn produce(&mut self, write: &Produce, turn: &mut Turn<'_>) {
+        let key = write.key.as_ref();
+        let keyed = key.and_then(|key| self.partition_of(&key.name, write.partition, turn));
+        let partition = keyed.unwrap_or(write.partition);
+        let id = turn.ledger.open(write.name.clone(), write.count, partition, write.acks);
+        turn.ledger.send_times.insert(id, (turn.now, turn.now));
         if let Some(key) = key {
-            turn.ledger.keys.0.insert(id, key.clone());
+            turn.ledger.keys.insert(id, key.clone());
         }
         let transaction =
-            wish.transaction.as_ref().map(|name| turn.ledger.transactions.find_or_begin(name));
+            write.transaction.as_ref().map(|name| turn.ledger.transactions.find_or_begin(name));
         let by_default = self.client.is_some_and(|client| client.defaults().is_idempotent)
-            && wish.retries > 0
-            && sender::is_idempotent_by_default(wish.acks, turn.kafka());
+            && write.retries > 0
+            && sender::is_idempotent_by_default(write.acks, turn.kafka());
         let is_idempotent = transaction.is_some()
-            || self.numbering.setting().unwrap_or(by_default) && wish.acks == Acks::All;
+            || self.numbering.setting().unwrap_or(by_default) && write.acks == Acks::All;
         let instance = ProducerInstance {
-            acks: wish.acks,
+            acks: write.acks,
             is_idempotent,
             is_traffic: false,
             client: self.client,
             transaction,
             // A transaction has one producer id, so its batches share one run of sequence numbers.
-            at: wish.at.filter(|_| transaction.is_none()),
+            at: write.at.filter(|_| transaction.is_none()),
         };
         // It also stays with the client library that began it.
         let instance =
@@ -160,7 +160,7 @@ impl Producer {
         self.accumulator.queues[queue].queued.push_back(id);
         let timeout = self.block_for_metadata(id, turn).or(instance.delivery_timeout(turn));
         let deadline = timeout.map(|timeout| turn.now + timeout);
-        self.pending.insert(id, PendingProduce::new(wish.retries, wish.at, turn.now, deadline));
+        self.pending.insert(id, PendingProduce::new(write.retries, write.at, turn.now, deadline));
         if let Some(transaction) = transaction
             && let Err(error) = join_transaction(id, transaction, turn)
         {

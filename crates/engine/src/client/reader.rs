@@ -21,7 +21,6 @@ use crate::event::Fact;
 use crate::image::{KnownLeader, MetadataImage};
 use crate::ledger::Ledger;
 use crate::network::Message;
-use crate::table::Rare;
 use crate::turn::Turn;
 use crate::wait_log::{FinishedRecord, Subscriber};
 
@@ -30,7 +29,7 @@ use crate::wait_log::{FinishedRecord, Subscriber};
 pub(crate) struct ConsumerClient {
     pub(crate) consumer: Option<Consumer>,
     metadata: ClientMetadata,
-    validation: Rare<Validation>,
+    validation: Validation,
     /// The follower that it fetches from, and until when. Source: `SubscriptionState.preferredReadReplica`.
     pub(crate) preferred: Option<(BrokerId, Millis)>,
 }
@@ -46,7 +45,7 @@ impl Consumer {
     pub(crate) fn has_read(&self, record: RecordId, ledger: &Ledger) -> bool {
         let is_duplicate =
             ledger.batch_of(record).is_some_and(|(id, _)| ledger.batch(id).appends.len() > 1);
-        let newest = ledger.waits.0.get(&Subscriber::Consumer).and_then(|log| log.finished.last());
+        let newest = ledger.waits.get(&Subscriber::Consumer).and_then(|log| log.finished.last());
         // After a reset, the consumer reads older records again.
         (is_duplicate || newest.is_some_and(|newest| record <= newest.record))
             && self.read.iter().any(|(_, entry)| entry.record == record)
@@ -54,7 +53,7 @@ impl Consumer {
 
     fn receive(&mut self, offset: Offset, entry: Entry, turn: &mut Turn<'_>) {
         let (partition, record) = (self.partition, entry.record);
-        let read = turn.hosts.storage.0.reads.get_mut(&(Subscriber::Consumer, partition));
+        let read = turn.hosts.storage.reads.get_mut(&(Subscriber::Consumer, partition));
         let before =
             read.map(|read| read.poll(offset, turn.ledger.size_of(record))).unwrap_or_default();
         if !self.has_read(record, turn.ledger) {
@@ -86,7 +85,7 @@ impl ConsumerClient {
         ConsumerClient {
             consumer: Some(consumer),
             metadata,
-            validation: Rare::default(),
+            validation: Default::default(),
             preferred: None,
         }
     }
@@ -107,7 +106,7 @@ impl ConsumerClient {
         let asks = match self.preferred {
             // The leader has validated the position before it named a follower.
             Some(_) => consumer.asks(),
-            None => self.validation.0.request(
+            None => self.validation.request(
                 consumer.asks(),
                 known.map(|known| known.epoch),
                 turn.kafka(),
@@ -198,7 +197,7 @@ impl ConsumerClient {
         turn: &mut Turn<'_>,
     ) {
         let Some(consumer) = &mut self.consumer else { return };
-        let validation = &mut self.validation.0;
+        let validation = &mut self.validation;
         if !validation.awaits(consumer.asks(), request.asks) {
             // It has asked twice and was answered before.
             return;

@@ -39,7 +39,7 @@ impl Producer {
                 self.drain_queue(index, turn);
             }
         }
-        if self.traffic.0.buffered() > 0 {
+        if self.traffic.buffered() > 0 {
             self.send_buffered(turn);
         }
     }
@@ -98,8 +98,7 @@ impl Producer {
             // No response will come, so a sent record counts as written.
             self.complete(queue, batch, None, turn);
         } else {
-            let when = turn.now
-                + state.instance.request_timeout(&turn.config.timings, &turn.hosts.deployment);
+            let when = turn.now + state.instance.request_timeout(turn.config);
             turn.remind(when, ClientTimer::RequestTimeout { batch, attempt });
         }
         true

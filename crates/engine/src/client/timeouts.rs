@@ -6,15 +6,14 @@ use highwater_protocol::produce::client_backoff;
 
 use super::accumulator::ProducerInstance;
 use crate::cluster::Cluster;
-use crate::config::Timings;
-use crate::deployment::Deployment;
+use crate::config::ClusterConfig;
 use crate::ids::BatchId;
 use crate::turn::Turn;
 
 impl ProducerInstance {
-    pub(super) fn request_timeout(&self, timings: &Timings, deployment: &Deployment) -> Millis {
-        let Some(client) = self.client else { return timings.request_timeout };
-        deployment.producer_timeouts.request.unwrap_or(client.defaults().request_timeout)
+    pub(super) fn request_timeout(&self, config: &ClusterConfig) -> Millis {
+        let Some(client) = self.client else { return config.timings.request_timeout };
+        config.producer_timeouts.request.unwrap_or(client.defaults().request_timeout)
     }
 
     /// `None` if only the number of retries is limited.
@@ -26,7 +25,7 @@ impl ProducerInstance {
         let Some(defaults) = self.client.map(|client| client.defaults()) else {
             return client_backoff(turn.config.timings.retry_backoff, failures, turn.kafka());
         };
-        let backoff = turn.hosts.deployment.producer_timeouts.backoff.unwrap_or(defaults.backoff);
+        let backoff = turn.config.producer_timeouts.backoff.unwrap_or(defaults.backoff);
         ProducerDefaults { backoff, ..defaults }.backoff_after(failures)
     }
 
@@ -37,22 +36,18 @@ impl ProducerInstance {
 }
 
 pub(super) fn delivery_timeout(client: Option<ClientLibrary>, turn: &Turn<'_>) -> Option<Millis> {
-    delivery_timeout_in(client, &turn.config.timings, &turn.hosts.deployment)
+    delivery_timeout_in(client, turn.config)
 }
 
-fn delivery_timeout_in(
-    client: Option<ClientLibrary>,
-    timings: &Timings,
-    deployment: &Deployment,
-) -> Option<Millis> {
-    let Some(client) = client else { return Some(timings.delivery_timeout) };
-    deployment.producer_timeouts.delivery.or(client.defaults().delivery_timeout)
+fn delivery_timeout_in(client: Option<ClientLibrary>, config: &ClusterConfig) -> Option<Millis> {
+    let Some(client) = client else { return Some(config.timings.delivery_timeout) };
+    config.producer_timeouts.delivery.or(client.defaults().delivery_timeout)
 }
 
 impl Cluster {
     /// The delivery timeout of traffic from a library.
     pub(crate) fn delivery_timeout_for(&self, client: Option<ClientLibrary>) -> Option<Millis> {
-        delivery_timeout_in(client, &self.config.timings, self.deployment())
+        delivery_timeout_in(client, &self.config)
     }
 
     /// The delivery timeout of a batch that the producer holds.
@@ -60,7 +55,7 @@ impl Cluster {
         let mut queues = self.producer.accumulator.queues.iter();
         let queue =
             queues.find(|queue| queue.queued.contains(&batch) || queue.sent(batch).is_some())?;
-        delivery_timeout_in(queue.instance.client, &self.config.timings, self.deployment())
+        delivery_timeout_in(queue.instance.client, &self.config)
     }
 
     /// The request timeout of a batch that is in flight.
@@ -69,6 +64,6 @@ impl Cluster {
     pub fn request_timeout_of(&self, batch: BatchId) -> Option<Millis> {
         let queue =
             self.producer.accumulator.queues.iter().find(|queue| queue.sent(batch).is_some())?;
-        Some(queue.instance.request_timeout(&self.config.timings, self.deployment()))
+        Some(queue.instance.request_timeout(&self.config))
     }
 }

@@ -26,14 +26,14 @@ impl Producer {
         // The producer does not know a topic that was just created.
         let slots = turn.config.partition(first).map_or(1, |(topic, _)| topic.assignments.len());
         let partitions = if known == 0 { slots as u32 } else { known };
-        let has_sizes = plan.needs_sizes() || turn.hosts.deployment.capacity.0.sizes_all_traffic.0;
+        let has_sizes = plan.needs_sizes() || turn.config.capacity.sizes_all_traffic;
         let partitioner = Partitioner::of(turn.kafka());
         let mut source = Source::new(plan, partitions, has_sizes, partitioner, turn.now);
         source.client = self.client;
         source.set_known(known);
-        let traffic = &mut self.traffic.0;
+        let traffic = &mut self.traffic;
         // A buffer that has no write yet has the rates of the former traffic.
-        traffic.buffers.0.retain(|_, buffer| buffer.next_at.is_some());
+        traffic.buffers.retain(|_, buffer| buffer.next_at.is_some());
         if plan.partitioning.is_some() {
             for (partition, other) in traffic.sources.iter_mut() {
                 other.is_running &= !(first.0..first.0 + known as u16).contains(&partition.0);
@@ -55,13 +55,13 @@ impl Producer {
 
     /// No more records are written; those in the buffer are still delivered.
     pub(crate) fn stop_traffic(&mut self) {
-        self.traffic.0.sources.values_mut().for_each(|source| source.is_running = false);
+        self.traffic.sources.values_mut().for_each(|source| source.is_running = false);
     }
 
     /// The application writes a record, unless the timer belongs to traffic that was stopped or changed.
     pub(super) fn write_next(&mut self, first: PartitionId, turn: &mut Turn<'_>) {
-        let is_full = turn.ledger.written_count() + self.traffic.0.buffered() >= RECORDS_MAX;
-        let traffic = &mut self.traffic.0;
+        let is_full = turn.ledger.written_count() + self.traffic.buffered() >= RECORDS_MAX;
+        let traffic = &mut self.traffic;
         let Some(source) = traffic.sources.get_mut(&first) else { return };
         if !source.is_running || source.next_at() != turn.now {
             return;
@@ -76,9 +76,9 @@ impl Producer {
             source.blocking.end_call();
         }
         if source.is_blocked() {
-            let (refused, shortfall) = (write.offered - write.accepted, &mut traffic.shortfall.0);
+            let (refused, shortfall) = (write.offered - write.accepted, &mut traffic.shortfall);
             let time = scaled(next - turn.now, source.refused_permille(), 1_000);
-            let max_block = turn.hosts.deployment.producer_buffer.0.max_block();
+            let max_block = turn.config.producer_buffer.max_block();
             if max_block > 0 {
                 shortfall.count_blocked(turn.now, time);
             }
@@ -99,7 +99,7 @@ impl Producer {
 
     /// Gives a partition's open batch the settings of an application's traffic, unless it has traffic of its own.
     fn configure_batch(&mut self, partition: PartitionId, first: PartitionId) {
-        let traffic = &mut self.traffic.0;
+        let traffic = &mut self.traffic;
         let own = traffic.sources.get(&partition).filter(|source| source.is_running);
         let Some(&Source { plan, client, .. }) = own.or(traffic.sources.get(&first)) else {
             return;
@@ -119,8 +119,8 @@ impl Producer {
         written_at: Millis,
         turn: &mut Turn<'_>,
     ) {
-        let has_avoided_partition = self.traffic.0.has_avoided_partition();
-        let Some(batch) = self.traffic.0.open_batches.get_mut(&partition) else { return };
+        let has_avoided_partition = self.traffic.has_avoided_partition();
+        let Some(batch) = self.traffic.open_batches.get_mut(&partition) else { return };
         let first = if batch.count == 0 { written_at } else { batch.written.0 };
         batch.written = (first, written_at.max(first));
         batch.count += 1;
@@ -143,7 +143,7 @@ impl Producer {
         partition: PartitionId,
         turn: &mut Turn<'_>,
     ) -> Option<usize> {
-        let traffic = &mut self.traffic.0;
+        let traffic = &mut self.traffic;
         let load = turn
             .ledger
             .has_sizes()
@@ -152,14 +152,14 @@ impl Producer {
         let open = traffic.open_batches.get_mut(&partition)?;
         let (count, acks) = (std::mem::take(&mut open.count), open.acks);
         let more = if count > 1 { "+" } else { "" };
-        let name = format!("{NAME_PREFIX}{}{more}", traffic.earlier.0 + traffic.records + 1);
+        let name = format!("{NAME_PREFIX}{}{more}", traffic.earlier + traffic.records + 1);
         let batch = turn.ledger.open(name.into(), count, partition, acks);
         if let bytes @ 1.. = std::mem::take(&mut open.bytes) {
             let (first, now) = (turn.ledger.batch(batch).first, turn.run_time());
-            turn.ledger.sizes.0.push(first, count, bytes, now..now);
-            turn.ledger.sizes.0.note_load(first, interval, open.record_bytes);
+            turn.ledger.sizes.push(first, count, bytes, now..now);
+            turn.ledger.sizes.note_load(first, interval, open.record_bytes);
         }
-        turn.ledger.send_times.0.insert(batch, open.written);
+        turn.ledger.send_times.insert(batch, open.written);
         let (client, defaults) =
             (open.client, open.client.unwrap_or(ClientLibrary::Java).defaults());
         let retries = open.retries.or(defaults.retries).unwrap_or(u32::MAX);
@@ -189,7 +189,7 @@ impl Producer {
 
     /// Sends the buffered records of each partition that has room for another batch.
     pub(super) fn send_buffered(&mut self, turn: &mut Turn<'_>) {
-        for partition in self.traffic.0.buffering() {
+        for partition in self.traffic.buffering() {
             let max_in_flight = self.accumulator.max_in_flight;
             let queues = self.accumulator.queues.iter();
             let has_room = queues

@@ -101,7 +101,7 @@ impl Cluster {
                 let (name, value) = (safeguard.name().into(), is_on.to_string().into());
                 self.effects.fact(Fact::ApplicationConfigured { name, value });
                 if *safeguard == Safeguard::Outbox {
-                    self.group.0.publisher.has_outbox = *is_on;
+                    self.group.publisher.has_outbox = *is_on;
                 } else {
                     self.configure_members(group, |it| {
                         it.safeguards[*safeguard as usize] = Some(*is_on)
@@ -127,18 +127,18 @@ impl Cluster {
             C::SetRetention(topic, limit) => self.alter_topic(*topic, &[(*limit).into()]),
             C::AlterTopic(topic, changes) => self.alter_topic(*topic, changes),
             C::CloseGate(topic) => {
-                self.group.0.publisher.gates.insert(*topic, true);
+                self.group.publisher.gates.insert(*topic, true);
                 self.effects.fact(Fact::GateClosed { topic: self.topic_name(*topic) });
             }
             C::OpenGate(topic) => {
-                self.group.0.publisher.gates.insert(*topic, false);
+                self.group.publisher.gates.insert(*topic, false);
                 self.effects.fact(Fact::GateOpened { topic: self.topic_name(*topic) });
                 self.release_writes();
             }
             C::RefreshMetadata => {
                 let (mut turn, nodes) = self.turn(Node::Producer);
                 nodes.producer.fire(ClientTimer::MetadataTooOld, &mut turn);
-                (0..self.group.0.groups.len()).for_each(|which| self.assign_new_partitions(which));
+                (0..self.group.groups.len()).for_each(|which| self.assign_new_partitions(which));
             }
             C::Publish(name, partitions, acks) => self.publish_event(name, *partitions, *acks),
         }
@@ -154,11 +154,11 @@ impl Cluster {
         let which = self.add_group(Some(Rc::clone(name)), config);
         self.effects.fact(Fact::GroupAdded { group: Rc::clone(name) });
         for id in members {
-            let member = &mut self.group.0.members[usize::from(id - 1)];
+            let member = &mut self.group.members[usize::from(id - 1)];
             *member = GroupConsumer::new(*id, config, self.controller.controller.image());
             member.group = which;
-            member.configure(&self.hosts.deployment, &Some(Rc::clone(name)));
-            self.ledger.outside.0.memberships.insert(*id, which);
+            member.configure(&self.config, &Some(Rc::clone(name)));
+            self.ledger.outside.memberships.insert(*id, which);
             self.at_member(*id, GroupConsumer::start);
         }
     }
@@ -215,12 +215,12 @@ impl Cluster {
                 .collect(),
         };
         self.effects.fact(Fact::SnapshotTaken { keys: snapshot.values.len() as u32 });
-        self.ledger.outside.0.groups[which].snapshot = Some(Rc::new(snapshot));
+        self.ledger.outside.groups[which].snapshot = Some(Rc::new(snapshot));
     }
 
     fn load_snapshot(&mut self, group: &GroupName) {
         let Some(which) = self.group_named(group).map(|group| group.index) else { return };
-        let results = &mut self.ledger.outside.0.groups[which];
+        let results = &mut self.ledger.outside.groups[which];
         let Some(snapshot) = &results.snapshot else { return };
         results.cache = snapshot.values.clone();
         for record in &snapshot.includes {

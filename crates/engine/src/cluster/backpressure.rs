@@ -33,24 +33,24 @@ impl Cluster {
     #[doc(hidden)]
     #[must_use]
     pub fn assumes_many_producers(&self) -> bool {
-        self.hosts.storage.0.assumes_many_producers.0
+        self.hosts.storage.assumes_many_producers
     }
 
     /// Whether traffic without a number of producers has buffered more than one producer can.
     #[doc(hidden)]
     #[must_use]
     pub fn assumes_large_buffers(&self) -> bool {
-        self.hosts.storage.0.assumes_large_buffers.0
+        self.hosts.storage.assumes_large_buffers
     }
 
     pub(super) fn note_unnamed_producers(&mut self) {
-        let (traffic, storage) = (&self.producer.traffic.0, &mut self.hosts.storage.0);
+        let (traffic, storage) = (&self.producer.traffic, &mut self.hosts.storage);
         let is_unnamed = |partition| {
             traffic.offered_loads().any(|load| {
                 (load.partition, load.acks, load.producers) == (partition, Acks::All, None)
             })
         };
-        storage.assumes_many_producers.0 |=
+        storage.assumes_many_producers |=
             storage.transfers.iter().any(|Transfer { partition, flow, share, .. }| {
                 flow.is_in_sync
                     && flow.is_behind
@@ -73,7 +73,7 @@ impl Cluster {
                 slowest.is_leader
                     && (load.waiting_producers().is_none() || self.is_saturated(slowest.broker))
             });
-            let buffers = &mut self.producer.traffic.0.buffers.0;
+            let buffers = &mut self.producer.traffic.buffers;
             let is_in_use =
                 buffers.get(&load.partition).is_some_and(|buffer| buffer.next_at.is_some());
             if sent >= load.rate && !is_in_use {
@@ -113,7 +113,7 @@ impl Cluster {
     /// The offered load of each partition, unless no producer can be slowed.
     fn loads_that_can_wait(&self) -> Vec<Load> {
         let traffic = self.traffic();
-        if traffic.buffers.0.is_empty()
+        if traffic.buffers.is_empty()
             && traffic.offered_loads().all(|load| load.waiting_producers().is_none())
             && !self.has_saturated_leader()
         {
@@ -161,9 +161,9 @@ impl Cluster {
 
     /// The offered rate, or one that also clears the backlog at once. Rounding keeps that rate from changing with every write.
     fn wanted_rate(&self, load: &Load) -> u64 {
-        let buffer = self.traffic().buffers.0.get(&load.partition);
+        let buffer = self.traffic().buffers.get(&load.partition);
         buffer.map_or(load.rate, |buffer| {
-            let backlog = buffer.bytes() + self.hosts.storage.0.arriving(load.partition);
+            let backlog = buffer.bytes() + self.hosts.storage.arriving(load.partition);
             2 * load.rate + backlog.next_power_of_two()
         })
     }
@@ -176,7 +176,7 @@ impl Cluster {
             Some(limit) => load.rate.max(usable(limit)),
             None if has_demand => self.wanted_rate(load),
             // An outage does not make producers faster.
-            None => match self.traffic().buffers.0.get(&load.partition) {
+            None => match self.traffic().buffers.get(&load.partition) {
                 Some(buffer) if load.rate == 0 || buffer.rates.sent < load.rate => {
                     buffer.rates.sent
                 }
@@ -202,7 +202,7 @@ impl Cluster {
             })
         }));
         let workload = self.workload(demands, flows);
-        let known = &mut self.hosts.storage.0.write_limits.0;
+        let known = &mut self.hosts.storage.write_limits;
         known.take_if(|limits| limits.workload != workload);
         Rc::clone(known.get_or_insert_with(|| {
             Rc::new(WriteLimits {
@@ -214,7 +214,7 @@ impl Cluster {
 
     fn workload(&self, demands: Vec<Demand>, mut flows: Vec<(PartitionId, Flow)>) -> Workload {
         // A consumer that keeps up reads as much as the producers write. The rate of any other does not depend on them.
-        flows.extend(self.hosts.storage.0.read_demands.iter().map(|read| {
+        flows.extend(self.hosts.storage.read_demands.iter().map(|read| {
             let is_limited = self.limited_read(read.subscriber, read.partition).is_some();
             (if is_limited { PartitionId(u16::MAX) } else { read.partition }, read.flow)
         }));
@@ -226,7 +226,7 @@ impl Cluster {
             flows,
             resources,
             append_limits: self.append_limits().insert_all(),
-            sizes: self.deployment().brokers.fetch_sizes.0,
+            sizes: self.config().broker_settings.fetch_sizes,
             lag_time: self.config.timings.replica_lag_time_max,
         }
     }

@@ -9,12 +9,12 @@ use crate::command::{Command, Node, Stop};
 impl Cluster {
     /// The controller in a broker's process.
     pub(super) fn controller_of(&self, broker: BrokerId) -> Option<BrokerId> {
-        self.deployment().controller_of(&self.config, broker)
+        self.config().controller_of(broker)
     }
 
     /// A command for the controller of a combined node is one for its broker.
     pub(super) fn for_combined_node(&self, command: &Command) -> Option<Command> {
-        let broker = |id| self.deployment().broker_of(&self.config, id);
+        let broker = |id| self.config().broker_of(id);
         Some(match *command {
             Command::StopController(id, how) => Command::Stop(broker(id)?, how),
             Command::StartController(id) => Command::Start(broker(id)?),

@@ -34,7 +34,7 @@ impl Cluster {
         self.read_requests(out);
         self.check_unappended(out);
         if self.has_sizes() {
-            self.hosts.storage.0.changed_at = self.now;
+            self.hosts.storage.changed_at = self.now;
             self.update_transfers(out);
         }
         Ok(())
@@ -42,14 +42,14 @@ impl Cluster {
 
     pub(super) fn carry_out(&mut self, command: &Command, handling: &mut Handling<'_>) {
         match command {
-            Command::Produce(wish) if self.is_gated(wish) => self.hold(wish),
-            Command::Produce(wish) => {
-                if wish.transaction.is_some() {
+            Command::Produce(write) if self.is_gated(write) => self.hold(write),
+            Command::Produce(write) => {
+                if write.transaction.is_some() {
                     self.check_transaction_log();
                 }
                 self.discard_metadata_if_due();
                 let (mut turn, nodes) = self.turn(Node::Producer);
-                nodes.producer.produce(wish, &mut turn);
+                nodes.producer.produce(write, &mut turn);
             }
             Command::Consume(partition, from, isolation) => {
                 self.hosts.client_rack = None;
@@ -71,10 +71,10 @@ impl Cluster {
             | Command::StartSizedTraffic(_) => {
                 let Some(plan) = command.traffic_plan() else { return };
                 // Running traffic has kept the client that it began with.
-                if !self.producer.replaced_at.0.is_empty() {
+                if !self.producer.replaced_at.is_empty() {
                     self.note_new_producer();
                 }
-                let storage = &mut self.hosts.storage.0;
+                let storage = &mut self.hosts.storage;
                 storage.former_record_sizes = (self.now, storage.record_sizes.clone());
                 let (mut turn, nodes) = self.turn(Node::Producer);
                 nodes.producer.start_traffic(plan, &mut turn);
@@ -90,22 +90,22 @@ impl Cluster {
             Command::SetClusterMinIsr(value) => self.set_cluster_min_isr(*value),
             Command::AddBroker(id, rack) => self.add_broker(*id, *rack),
             Command::RetireBroker(id) => self.retire(*id),
-            Command::CancelReassignment(id) if !self.retiring.0.is_empty() => {
+            Command::CancelReassignment(id) if !self.retiring.is_empty() => {
                 let kept = self
                     .registration(*id)
                     .into_iter()
                     .flat_map(|it| it.removing.iter().copied())
                     .collect();
-                self.retiring.0 = self.retiring.0.minus(kept);
+                self.retiring = self.retiring.minus(kept);
                 self.administer(command);
             }
             Command::Pair(_) | Command::OnTarget(_) => {}
             Command::StopRemoteStorage => {
-                self.hosts.remote.0.is_down = true;
+                self.hosts.remote.is_down = true;
                 self.effects.fact(Fact::RemoteStorageStopped);
             }
             Command::StartRemoteStorage => {
-                self.hosts.remote.0.is_down = false;
+                self.hosts.remote.is_down = false;
                 self.effects.fact(Fact::RemoteStorageStarted);
             }
             Command::StopTraffic => self.producer.stop_traffic(),
@@ -192,7 +192,7 @@ impl Cluster {
         }
     }
 
-    /// Passes an administrator's wish on to the controller.
+    /// Passes an administrator's request on to the controller.
     pub(super) fn administer(&mut self, command: &Command) {
         let config = &*Rc::clone(&self.config);
         let refresh = (self.now / METADATA_MAX_AGE + 1) * METADATA_MAX_AGE;
@@ -215,7 +215,7 @@ impl Cluster {
                     controller.elect_unclean_leaders(effects);
                 }
             }
-            Command::Elect(id, wish) => controller.elect(config, *id, *wish, effects),
+            Command::Elect(id, write) => controller.elect(config, *id, *write, effects),
             Command::Reassign(id, target) => {
                 controller.reassign(config, *id, Some(target), effects)
             }
@@ -244,7 +244,7 @@ impl Cluster {
     /// Another consumer takes the place of the one before, with connections of its own.
     fn consume(&mut self, partition: PartitionId, from: StartAt, isolation: Isolation) {
         for broker in &mut self.brokers {
-            broker.parked_consumers.retain(|request| request.member.0.is_some());
+            broker.parked_consumers.retain(|request| request.member.is_some());
         }
         self.network.lose_all_of(Node::Consumer);
         for (_, waiting) in self.backlog.iter_mut() {

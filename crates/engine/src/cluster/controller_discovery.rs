@@ -12,7 +12,7 @@ impl Cluster {
         let active = self.quorum.active.as_ref().map(|active| Node::Voter(active.id));
         for index in 0..self.brokers.len() {
             let (id, node) = (self.brokers[index].id, self.brokers[index].node());
-            let headless = self.network.headless.0;
+            let headless = self.network.headless;
             let is_lost = active.is_none_or(|active| self.is_cut(node, active))
                 || headless.contains(id) && self.follows_replaced_leader(node);
             if is_lost == headless.contains(id) {
@@ -20,11 +20,11 @@ impl Cluster {
             }
             if is_lost {
                 let heard = self.last_heard(id);
-                self.network.headless.0 = headless.with(id);
+                self.network.headless = headless.with(id);
                 self.network.lose_between(node, Node::Controller);
                 self.lose_controller(id, heard);
             } else {
-                self.network.headless.0 = headless.without(id);
+                self.network.headless = headless.without(id);
                 self.find_controller_again(id);
                 if self.kafka.follows_replaced_controller() {
                     // This broker's heartbeat may be the first that the controller gets.

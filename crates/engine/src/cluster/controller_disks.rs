@@ -96,7 +96,7 @@ impl Cluster {
     #[doc(hidden)]
     #[must_use]
     pub fn has_static_quorum(&self) -> bool {
-        self.deployment().has_static_quorum || !self.kafka.changes_voters()
+        self.config().has_static_quorum || !self.kafka.changes_voters()
     }
 
     /// Replaces the disk of a stopped controller with an empty one.
@@ -192,7 +192,7 @@ impl Cluster {
 
     pub(super) fn exit_voter(&mut self, controller: BrokerId, handling: &mut Handling<'_>) {
         self.effects.fact(Fact::ControllerExited { controller });
-        match self.deployment().broker_of(&self.config, controller) {
+        match self.config().broker_of(controller) {
             Some(broker) => self.end_process(broker, Stop::Crash, handling),
             None => self.stop_voter(controller, Stop::Crash),
         }

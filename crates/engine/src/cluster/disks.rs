@@ -38,7 +38,7 @@ impl Cluster {
 
     /// Start-up and checkpoints write to every directory.
     pub(super) fn write_to_all_dirs(&mut self, id: BrokerId, handling: &mut Handling<'_>) {
-        for dir in 1..=self.deployment().log_dirs {
+        for dir in 1..=self.config().log_dirs {
             self.write_to_dir(id, dir, handling);
         }
     }

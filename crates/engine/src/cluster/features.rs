@@ -1,6 +1,6 @@
 //! Finalizing an upgrade, and its effect on the minimum that topics inherit.
 //!
-//! In a cluster that starts without ELR, the deployment's minimum comes from the brokers' properties. Only the controller
+//! In a cluster that starts without ELR, the cluster's minimum comes from the brokers' properties. Only the controller
 //! of a combined node shares them. The cluster-wide value is the one that a record has set.
 
 use std::rc::Rc;
@@ -19,7 +19,7 @@ impl Cluster {
     /// The version that the run started with, before any `finalize`.
     #[must_use]
     pub fn initial_kafka(&self) -> KafkaVersion {
-        self.deployment().kafka.unwrap_or(self.config.generation.into())
+        self.config.kafka
     }
 
     /// Whether a partition's topic has no `min.insync.replicas` of its own.
@@ -55,12 +55,12 @@ impl Cluster {
     }
 
     fn feature_records(&self, kafka: KafkaVersion) -> Vec<MetadataRecord> {
-        let (node, deployment) = (self.deciding_controller(), self.deployment());
-        let is_combined = self.active_controller().map_or(deployment.is_combined, |voter| {
-            deployment.broker_of(&self.config, voter.id).is_some()
-        });
+        let (node, config) = (self.deciding_controller(), self.config());
+        let is_combined = self
+            .active_controller()
+            .map_or(config.is_combined, |voter| config.broker_of(voter.id).is_some());
         let controller_file =
-            if is_combined { deployment.min_insync_replicas } else { DEFAULT_MIN_ISR as u8 };
+            if is_combined { config.min_insync_replicas } else { DEFAULT_MIN_ISR as u8 };
         node.controller.update_features(kafka, last_cluster_minimum(&node.log), controller_file)
     }
 
@@ -86,14 +86,13 @@ impl Cluster {
     /// Switches to the rules of a level that the controllers have committed.
     #[cold]
     pub(super) fn apply_finalized(&mut self, kafka: KafkaVersion) {
-        let was_static =
-            self.deployment().has_static_quorum || self.kafka.rejects(Rule::DynamicQuorum);
-        Rc::make_mut(&mut self.hosts.deployment).has_static_quorum =
+        let was_static = self.config().has_static_quorum || self.kafka.rejects(Rule::DynamicQuorum);
+        Rc::make_mut(&mut self.config).has_static_quorum =
             was_static && !kafka.upgrades_static_quorum();
         if !self.kafka.bumps_epoch_per_transaction() {
             for id in self.ledger.transactions.ids() {
                 let entry = self.ledger.transactions.get_mut(id);
-                entry.has_kept_epoch.0 = entry.ended_by.is_some();
+                entry.has_kept_epoch = entry.ended_by.is_some();
             }
         }
         self.kafka = kafka;

@@ -17,7 +17,7 @@ use highwater_protocol::{BrokerId, ErrorCode, Offset, PartitionId};
 use super::offsets_expiry::OffsetsExpiry;
 use super::{Cluster, Handling};
 use crate::application::GroupName;
-use crate::client::member::{AssignedPartition, GroupConsumer, GroupWish};
+use crate::client::member::{AssignedPartition, GroupConsumer, GroupRequest};
 use crate::command::Node;
 use crate::consumer::LogEdge;
 use crate::effects::Timer;
@@ -57,7 +57,7 @@ impl Cluster {
     /// Adds a group without members, and returns its index.
     pub(super) fn add_group(&mut self, name: GroupName, config: GroupConfig) -> usize {
         let (group, shares, alarm, shortage, expiry) = Default::default();
-        self.group.0.groups.push(CoordinatedGroup {
+        self.group.groups.push(CoordinatedGroup {
             name,
             config,
             group,
@@ -66,22 +66,22 @@ impl Cluster {
             shortage,
             expiry,
         });
-        self.ledger.outside.0.groups.push(Processing::default());
-        let index = self.group.0.groups.len() - 1;
+        self.ledger.outside.groups.push(Processing::default());
+        let index = self.group.groups.len() - 1;
         self.ledger.subscribe(Subscriber::Group(index), self.now);
         index
     }
 
     /// The group as it is once it has run for a while: its first consumers have their partitions.
     pub(crate) fn seat_group(&mut self) {
-        let Some(config) = self.config.group.0 else { return };
+        let Some(config) = self.config.group else { return };
         let config = self.supported(config);
         let which = self.add_group(None, config);
         let image = self.controller.controller.image();
         let mut members: Vec<GroupConsumer> =
             (1..=CONSUMERS_MAX).map(|id| GroupConsumer::new(id, config, image)).collect();
         for member in &mut members {
-            member.configure(self.deployment(), &None);
+            member.configure(self.config(), &None);
         }
         let running = &mut members[..config.consumers.into()];
         let mut first = Vec::new();
@@ -108,18 +108,18 @@ impl Cluster {
             });
             let begins: Vec<_> = begins.collect();
             for (id, at) in &begins {
-                self.ledger.outside.0.groups[which].note_beginning(*id, *at);
+                self.ledger.outside.groups[which].note_beginning(*id, *at);
             }
             member.seat(group.generation, &begins);
         }
-        self.group.0.members = members;
-        let seated = &mut self.group.0.groups[which];
+        self.group.members = members;
+        let seated = &mut self.group.groups[which];
         (seated.group, seated.shares) = (group, shares);
         for index in 0..config.consumers {
             self.at_member(index + 1, GroupConsumer::go_on);
         }
         // Only a run that skips time gets as long as the default, and starts the check then.
-        if self.deployment().brokers.offsets_retention_minutes.is_some() {
+        if self.config().broker_settings.offsets_retention_minutes.is_some() {
             self.schedule_offsets_expiry();
         }
         self.settle(&mut Handling::of(None, &mut Vec::new()));
@@ -163,35 +163,35 @@ impl Cluster {
 
     /// After a turn: members and coordinator tell each other what is new.
     pub(crate) fn tend_group(&mut self) {
-        if !self.group.0.publisher.outbox.is_empty() {
+        if !self.group.publisher.outbox.is_empty() {
             self.relay_outbox();
         }
-        if let Some(first) = self.group.0.groups.first() {
+        if let Some(first) = self.group.groups.first() {
             self.coordinate(first.config.offsets);
         }
     }
 
     fn coordinate(&mut self, offsets: PartitionId) {
         let home = self.acting_leader(offsets).map(|leader| leader.broker);
-        let is_new = std::mem::replace(&mut self.group.0.coordinator, home) != home;
+        let is_new = std::mem::replace(&mut self.group.coordinator, home) != home;
         let Some(home) = home else {
-            return (0..self.group.0.groups.len()).for_each(|which| self.report_shortage(which));
+            return (0..self.group.groups.len()).for_each(|which| self.report_shortage(which));
         };
         for index in 0..self.members().len() {
-            let member = &mut self.group.0.members[index];
+            let member = &mut self.group.members[index];
             let id = member.id.consumer;
             if !member.is_up {
                 // A process that has ended can't send its LeaveGroup request later.
-                member.wish.take_if(|_| !self.network.reaches(Node::Member(id), home));
+                member.group_request.take_if(|_| !self.network.reaches(Node::Member(id), home));
             } else if member.first_commit_is_due(self.now) {
                 self.at_member(id, GroupConsumer::go_on);
             }
         }
         self.resume_commits(offsets, home);
-        for which in 0..self.group.0.groups.len() {
-            let config = self.group.0.groups[which].config;
+        for which in 0..self.group.groups.len() {
+            let config = self.group.groups[which].config;
             if is_new {
-                self.group.0.groups[which].group.hear_all(self.now);
+                self.group.groups[which].group.hear_all(self.now);
                 self.repeat_lost_commits(which);
             }
             if self.has_shares(&config) {
@@ -209,16 +209,16 @@ impl Cluster {
         if self.now.is_multiple_of(METADATA_MAX_AGE) {
             self.assign_new_partitions(which);
         }
-        while self.take_wishes(which, config, home) {}
-        for (id, why) in self.group.0.groups[which].group.expire(self.now, config.times()) {
+        while self.take_requests(which, config, home) {}
+        for (id, why) in self.group.groups[which].group.expire(self.now, config.times()) {
             self.effects.fact(Fact::MemberGone { member: id.consumer, why });
         }
         // The assignment is a record in `__consumer_offsets`.
-        while self.group.0.groups[which].group.state == GroupState::CompletingRebalance
+        while self.group.groups[which].group.state == GroupState::CompletingRebalance
             && self.offsets_shortage().is_none()
         {
             self.begin_generation(which, config);
-            while self.take_wishes(which, config, home) {}
+            while self.take_requests(which, config, home) {}
         }
         self.set_group_alarm(which, self.next_rebalance(which));
     }
@@ -246,8 +246,8 @@ impl Cluster {
 
     /// Heartbeats go out by their rhythm; only what is answered with an error is news for a member.
     fn hear_members(&mut self, which: usize, home: BrokerId) {
-        for index in 0..self.group.0.members.len() {
-            let GroupNode { members, groups, .. } = &mut self.group.0;
+        for index in 0..self.group.members.len() {
+            let GroupNode { members, groups, .. } = &mut self.group;
             let group = &mut groups[which].group;
             let member = &members[index];
             let id = member.id;
@@ -287,21 +287,21 @@ impl Cluster {
     }
 
     /// Conveys what members want of the coordinator. Says whether there was anything.
-    fn take_wishes(&mut self, which: usize, config: &GroupConfig, home: BrokerId) -> bool {
+    fn take_requests(&mut self, which: usize, config: &GroupConfig, home: BrokerId) -> bool {
         let (now, times) = (self.now, config.times());
         let mut any = false;
-        for index in 0..self.group.0.members.len() {
-            let GroupNode { members, groups, .. } = &mut self.group.0;
+        for index in 0..self.group.members.len() {
+            let GroupNode { members, groups, .. } = &mut self.group;
             let group = &mut groups[which].group;
             let member = &mut members[index];
             let id = member.id;
             if member.group != which || !self.network.reaches(Node::Member(id.consumer), home) {
                 continue;
             }
-            let Some(wish) = member.wish.take() else { continue };
+            let Some(group_request) = member.group_request.take() else { continue };
             any = true;
-            match wish {
-                GroupWish::Join => {
+            match group_request {
+                GroupRequest::Join => {
                     group.join(member.claim(), config.is_static, now, times);
                     if group.state == GroupState::Stable {
                         // Nothing changes for anybody.
@@ -310,7 +310,7 @@ impl Cluster {
                         self.assign(which, id, generation, &known.unwrap_or_default());
                     }
                 }
-                GroupWish::Leave(why) => {
+                GroupRequest::Leave(why) => {
                     if group.leave(id, now, times) {
                         self.effects.fact(Fact::MemberGone { member: id.consumer, why });
                     }
@@ -322,12 +322,12 @@ impl Cluster {
 
     /// All have joined: the leader deals the partitions, and everybody hears of it.
     fn begin_generation(&mut self, which: usize, config: &GroupConfig) {
-        let mut group = std::mem::take(&mut self.group.0.groups[which].group);
+        let mut group = std::mem::take(&mut self.group.groups[which].group);
         self.deal(config, &mut group);
         let (generation, members) = (group.generation, group.members.len() as u32);
-        self.group.0.groups[which].group = group;
+        self.group.groups[which].group = group;
         self.effects.fact(Fact::GroupRebalanced { generation, members });
-        for member in self.group.0.groups[which].group.members.clone() {
+        for member in self.group.groups[which].group.members.clone() {
             // A static member that has not joined in time stays in the group, but gets no response. Its next heartbeat fails.
             if self.members().iter().any(|it| it.id == member.claim.member && it.is_joining) {
                 self.assign(which, member.claim.member, generation, &member.assigned);
@@ -361,7 +361,7 @@ impl Cluster {
     fn next_rebalance(&self, which: usize) -> Option<Millis> {
         let refresh = self.now - self.now % METADATA_MAX_AGE + METADATA_MAX_AGE;
         let refresh = Some(refresh).filter(|_| self.has_new_partitions(which));
-        let GroupNode { members, groups, .. } = &self.group.0;
+        let GroupNode { members, groups, .. } = &self.group;
         let group = &groups[which].group;
         let is_preparing = matches!(group.state, GroupState::PreparingRebalance(_));
         let beats = members.iter().filter(|member| {
@@ -378,7 +378,7 @@ impl Cluster {
     }
 
     pub(super) fn set_group_alarm(&mut self, which: usize, next: Option<Millis>) {
-        let CoordinatedGroup { group, config, alarm, .. } = &mut self.group.0.groups[which];
+        let CoordinatedGroup { group, config, alarm, .. } = &mut self.group.groups[which];
         let next = next.into_iter().chain(group.due(config.times())).min();
         let next = next.map(|at| at.max(self.now + 1));
         if let Some(at) = next.filter(|at| alarm.is_none_or(|set| *at < set || set <= self.now)) {
@@ -394,7 +394,7 @@ impl Cluster {
         to: BrokerId,
         batch: BatchId,
     ) -> Option<ErrorCode> {
-        let GroupNode { members, groups, coordinator, .. } = &self.group.0;
+        let GroupNode { members, groups, coordinator, .. } = &self.group;
         let Node::Member(id) = from else { return None };
         let member = members.iter().find(|member| member.id.consumer == id)?;
         if *coordinator != Some(to) {
@@ -411,9 +411,9 @@ impl Cluster {
 
     /// Whether the groups will stay as they are.
     pub(crate) fn group_is_quiet(&self) -> bool {
-        self.group.0.coordinator.is_none()
-            || self.groups().all(|group| {
-                group.is_quiet() || self.group.0.groups[group.index].shortage.is_some()
-            })
+        self.group.coordinator.is_none()
+            || self
+                .groups()
+                .all(|group| group.is_quiet() || self.group.groups[group.index].shortage.is_some())
     }
 }

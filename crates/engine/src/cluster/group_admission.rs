@@ -8,7 +8,7 @@ use highwater_protocol::internal_topics::{
 use highwater_protocol::lag::Millis;
 
 use super::Cluster;
-use crate::client::member::{GroupConsumer, GroupWish};
+use crate::client::member::{GroupConsumer, GroupRequest};
 use crate::command::Node;
 use crate::event::Fact;
 use crate::group::GroupConfig;
@@ -18,7 +18,7 @@ impl Cluster {
     /// A group's settings as these brokers apply them. With the consumer protocol, the session timeout is theirs.
     pub(super) fn supported(&self, config: GroupConfig) -> GroupConfig {
         let default = self.kafka.limits_session_timeout().then_some(CONSUMER_SESSION_TIMEOUT);
-        let brokers = self.deployment().brokers.consumer_session_timeout.or(default);
+        let brokers = self.config().broker_settings.consumer_session_timeout.or(default);
         let session_timeout =
             brokers.filter(|_| self.has_shares(&config)).unwrap_or(config.session_timeout);
         // A group that has fallen back to the classic protocol keeps it when an upgrade is finalized.
@@ -30,8 +30,8 @@ impl Cluster {
 
     /// Why the group coordinator can't write.
     pub(super) fn offsets_shortage(&self) -> Option<Shortage> {
-        let offsets = self.config.group.0?.offsets;
-        self.deployment().offsets_topic_shortage(self.kafka, self.brokers.len()).or_else(|| {
+        let offsets = self.config.group?.offsets;
+        self.config().offsets_topic_shortage(self.kafka, self.brokers.len()).or_else(|| {
             let leader = self.acting_leader(offsets)?;
             let sizes = leader.leadership().map(|it| (it.isr.members().len(), it.assigned()))?;
             let min_isr = self.broker(leader.broker)?.image.min_insync_replicas(offsets);
@@ -42,7 +42,7 @@ impl Cluster {
     /// The broker's limit that a classic group's session timeout is beyond.
     pub(super) fn violated_session_limit(&self, config: &GroupConfig) -> Option<Millis> {
         let (settings, has_defaults) =
-            (&self.deployment().brokers, self.kafka.limits_session_timeout());
+            (&self.config().broker_settings, self.kafka.limits_session_timeout());
         let min = settings.min_session_timeout.or(has_defaults.then_some(MIN_SESSION_TIMEOUT));
         let max =
             settings.max_session_timeout.or(has_defaults.then(|| max_session_timeout(self.kafka)));
@@ -54,7 +54,7 @@ impl Cluster {
     fn joining(&self, which: usize) -> impl Iterator<Item = u8> {
         let members = self.group_at(which).members();
         members
-            .filter(|member| member.wish == Some(GroupWish::Join))
+            .filter(|member| member.group_request == Some(GroupRequest::Join))
             .map(|member| member.id.consumer)
     }
 
@@ -68,7 +68,7 @@ impl Cluster {
 
     /// Rejects the joins of a group whose session timeout is not allowed. Returns whether it is allowed.
     pub(super) fn reject_invalid_sessions(&mut self, which: usize, coordinator: BrokerId) -> bool {
-        let config = self.group.0.groups[which].config;
+        let config = self.group.groups[which].config;
         let Some(limit) = self.violated_session_limit(&config) else { return true };
         for member in self.joining(which).collect::<Vec<_>>() {
             if self.network.reaches(Node::Member(member), coordinator) && !self.is_starting(which) {
@@ -82,17 +82,16 @@ impl Cluster {
 
     /// Reports once that a group can't rebalance.
     pub(super) fn report_shortage(&mut self, which: usize) {
-        let is_completing =
-            self.group.0.groups[which].group.state == GroupState::CompletingRebalance;
+        let is_completing = self.group.groups[which].group.state == GroupState::CompletingRebalance;
         let waits = is_completing || self.joining(which).next().is_some();
         let shortage = waits.then(|| self.offsets_shortage()).flatten();
-        if let Some(shortage) = shortage.filter(|_| self.group.0.groups[which].shortage.is_none()) {
+        if let Some(shortage) = shortage.filter(|_| self.group.groups[which].shortage.is_none()) {
             if self.is_starting(which) {
                 return;
             }
             self.effects.fact(Fact::CoordinatorUnavailable { shortage });
         }
-        self.group.0.groups[which].shortage = shortage;
+        self.group.groups[which].shortage = shortage;
     }
 }
 

@@ -6,22 +6,15 @@ use highwater_protocol::{BrokerId, BrokerSet, PartitionId};
 
 use super::{Cluster, Handling};
 use crate::command::Refusal;
-use crate::deployment::Deployment;
 use crate::event::Fact;
 use crate::host::{DiskFault, HostAction, Hosts};
 
 impl Cluster {
-    /// How the cluster is deployed.
-    #[must_use]
-    pub fn deployment(&self) -> &Deployment {
-        &self.hosts.deployment
-    }
-
     /// The `node.id` of its brokers.
     #[doc(hidden)]
     #[must_use]
     pub fn node_ids(&self) -> &NodeIds {
-        &self.hosts.deployment.node_ids
+        &self.config.node_ids
     }
 
     /// The state of the brokers' machines.
@@ -54,7 +47,7 @@ impl Cluster {
             HostAction::Freeze => !self.network.frozen.contains(id),
             HostAction::Resume => self.network.frozen.contains(id),
             HostAction::FillDisk(dir) | HostAction::FailDisk(dir) => {
-                if !(1..=self.deployment().log_dirs).contains(&dir) {
+                if !(1..=self.config().log_dirs).contains(&dir) {
                     return Err(Refusal::NoSuchLogDir(dir));
                 }
                 !self.hosts.faults.contains_key(&(id, dir))
@@ -95,7 +88,6 @@ impl Cluster {
                 self.hosts.quotas.remove(&broker);
                 self.hosts
                     .storage
-                    .0
                     .limits
                     .retain(|(id, limit), _| *id != broker || !limit.is_throttle());
             }

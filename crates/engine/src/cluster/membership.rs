@@ -14,11 +14,11 @@ use crate::start::first_broker;
 
 impl Cluster {
     pub(super) fn add_broker(&mut self, id: BrokerId, rack: Option<RackId>) {
-        let deployment = Rc::make_mut(&mut self.hosts.deployment);
-        let rack = rack.or(deployment.rack_at(&deployment.racks, self.brokers.len()));
-        deployment.added.0.insert(id, rack);
+        let config = Rc::make_mut(&mut self.config);
+        let rack = rack.or(config.rack_at(&config.racks, self.brokers.len()));
+        config.added.insert(id, rack);
         let index = self.brokers.partition_point(|it| it.id < id);
-        Rc::make_mut(&mut self.config).brokers.insert(index, id);
+        config.brokers.insert(index, id);
         self.brokers.insert(index, first_broker(id, self.controller.controller.image()));
         self.effects.fact(Fact::BrokerAdded { broker: id });
         self.at_broker(id, Broker::begin_process);
@@ -27,9 +27,9 @@ impl Cluster {
     /// A group that has waited for enough brokers gets `__consumer_offsets`, since its consumers keep asking for a coordinator.
     pub(super) fn create_offsets_topic(&mut self, out: &mut Vec<Event>) {
         let missing =
-            self.config.group.0.map(|it| it.offsets).filter(|id| self.registration(*id).is_none());
+            self.config.group.map(|it| it.offsets).filter(|id| self.registration(*id).is_none());
         let Some((topic, replication_factor)) =
-            missing.zip(self.deployment().brokers.offsets_replication_factor)
+            missing.zip(self.config().broker_settings.offsets_replication_factor)
         else {
             return;
         };
@@ -42,7 +42,7 @@ impl Cluster {
             .count();
         if controller.partition(topic).is_none()
             && !self.is_headless()
-            && self.deployment().offsets_topic_shortage(self.kafka, active).is_none()
+            && self.config().offsets_topic_shortage(self.kafka, active).is_none()
         {
             self.administer(&Command::CreateTopic { topic, partitions: 1, replication_factor });
             self.settle(&mut Handling::of(None, out));
@@ -56,7 +56,7 @@ impl Cluster {
             && self.check(&Command::Unregister(id)).is_err();
         // Kafka can place new replicas on it meanwhile, which need another plan.
         let is_planned =
-            self.retiring.0.contains(id) && self.retirement_plan(id).is_ok_and(|it| it.is_empty());
+            self.retiring.contains(id) && self.retirement_plan(id).is_ok_and(|it| it.is_empty());
         if is_retired || is_planned { Err(Refusal::HostUnchanged(id)) } else { Ok(()) }
     }
 
@@ -80,14 +80,14 @@ impl Cluster {
                 )
             })
             .collect();
-        let rack = |id| self.deployment().rack_of_broker(&self.config.brokers, id);
+        let rack = |id| self.config().rack_of_broker(id);
         let mut plan = Vec::new();
         for index in 0..targets.len() {
             let (partition, replicas) = &targets[index];
             let Some(position) = replicas.iter().position(|it| *it == id) else { continue };
             let is_free = |it: &BrokerId| {
                 !replicas.contains(it)
-                    && !self.retiring.0.contains(*it)
+                    && !self.retiring.contains(*it)
                     && matches!(self.standing(*it), BrokerStanding::Active(_))
             };
             let cost = |new: &BrokerId| {
@@ -117,7 +117,7 @@ impl Cluster {
                 error: ErrorCode::InvalidReplicationFactor,
             }),
             Ok(plan) => {
-                self.retiring.0 = self.retiring.0.with(broker);
+                self.retiring = self.retiring.with(broker);
                 self.effects.fact(Fact::RetirementStarted { broker });
                 for (partition, replicas) in plan {
                     self.administer(&Command::Reassign(partition, replicas));
@@ -128,10 +128,10 @@ impl Cluster {
 
     /// A retiring broker is shut down once it has no replica, and unregistered once it is down.
     pub(super) fn continue_retirements(&mut self, out: &mut Vec<Event>) {
-        for id in self.retiring.0.iter() {
+        for id in self.retiring.iter() {
             let Some(command) = self.next_retirement_step(id) else { continue };
             if matches!(command, Command::Unregister(_)) {
-                self.retiring.0 = self.retiring.0.without(id);
+                self.retiring = self.retiring.without(id);
             }
             if self.check(&command).is_ok() {
                 let handling = &mut Handling::of(None, out);

@@ -38,22 +38,21 @@ pub(super) struct ExpiringOffset {
 
 impl Cluster {
     pub(super) fn schedule_offsets_expiry(&mut self) {
-        let interval = self.deployment().brokers.offsets_retention_check_interval;
+        let interval = self.config().broker_settings.offsets_retention_check_interval;
         self.effects.timer(self.now + interval - self.now() % interval, Timer::OffsetsRetention);
     }
 
     pub(super) fn note_emptiness(&mut self, which: usize) {
         let now = self.run_time();
-        let CoordinatedGroup { group, expiry, .. } = &mut self.group.0.groups[which];
+        let CoordinatedGroup { group, expiry, .. } = &mut self.group.groups[which];
         expiry.empty_since = group.members.is_empty().then(|| expiry.empty_since.unwrap_or(now));
     }
 
     pub(super) fn expiring_offsets(&self) -> Vec<ExpiringOffset> {
-        let minutes = self.deployment().brokers.offsets_retention_minutes;
+        let minutes = self.config().broker_settings.offsets_retention_minutes;
         let minutes = minutes.unwrap_or(default_offsets_retention_minutes(self.kafka));
         let mut offsets = Vec::new();
-        for (group, CoordinatedGroup { config, expiry, .. }) in
-            self.group.0.groups.iter().enumerate()
+        for (group, CoordinatedGroup { config, expiry, .. }) in self.group.groups.iter().enumerate()
         {
             // Auto-commit keeps an unchanged offset fresh, although those commits are not simulated.
             if config.commit == CommitTime::Auto && expiry.empty_since.is_none() {
@@ -81,7 +80,7 @@ impl Cluster {
 
     /// Whether consumers or MirrorMaker keep committing an offset under a load, also during skipped time.
     fn is_offset_renewed(&self, group: usize, partition: PartitionId) -> bool {
-        let storage = &self.hosts.storage.0;
+        let storage = &self.hosts.storage;
         storage.inflows.iter().any(|inflow| inflow.partition == partition)
             || storage.appends.keys().any(|(_, id)| *id == partition)
                 && self.group_at(group).reader_of(partition).is_some()
@@ -93,7 +92,7 @@ impl Cluster {
             self.expiring_offsets()
         {
             if at <= self.run_time() {
-                self.group.0.groups[group].expiry.expired.insert(partition, batch);
+                self.group.groups[group].expiry.expired.insert(partition, batch);
                 self.effects.fact(Fact::OffsetExpired { partition, offset });
             }
         }

@@ -118,7 +118,7 @@ impl Cluster {
                 self.effects.fact(Fact::ClientSet { value: *client });
             }
             ProducerCommand::Crash => {
-                self.transaction_coordinator.0.ending.clear();
+                self.transaction_coordinator.ending.clear();
                 let (mut turn, nodes) = self.turn(Node::Producer);
                 nodes.producer.crash(&mut turn);
             }
@@ -150,7 +150,7 @@ impl Cluster {
 
     pub(super) fn note_new_producer(&mut self) {
         if self.traffic().records > 0 {
-            self.producer.replaced_at.0.push(RecordId(self.ledger.record_count()));
+            self.producer.replaced_at.push(RecordId(self.ledger.record_count()));
         }
     }
 
@@ -158,7 +158,7 @@ impl Cluster {
     pub(super) fn request_end(&mut self, name: &str, end: TransactionEnd) {
         let Some(id) = self.ledger.transactions.find(name) else { return };
         self.ledger.transactions.get_mut(id).requested = Some(end);
-        self.transaction_coordinator.0.ending.push((id, end));
+        self.transaction_coordinator.ending.push((id, end));
         let (mut turn, nodes) = self.turn(Node::Producer);
         nodes.producer.abort_unsent(id, &mut turn);
     }

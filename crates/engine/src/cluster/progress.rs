@@ -36,7 +36,7 @@ impl Cluster {
     /// The followers that fetch as fast as they can. None is listed while a throttle is about to apply.
     #[must_use]
     pub fn catch_ups(&self) -> Vec<CatchUp> {
-        let storage = &self.hosts.storage.0;
+        let storage = &self.hosts.storage;
         let is_limited = |it: &Transfer| it.share.limited_by != LimitedBy::Writes;
         // A throttle applies once the leader learns that the follower has left the ISR, which changes all rates.
         let awaits_throttle = |it @ Transfer { partition, flow, .. }: &Transfer| {
@@ -57,7 +57,7 @@ impl Cluster {
             flows,
             backlogs,
             &storage.resources,
-            self.deployment().brokers.fetch_sizes.0,
+            self.config().broker_settings.fetch_sizes,
         );
         storage
             .transfers
@@ -81,14 +81,14 @@ impl Cluster {
     /// Whether a follower fetches as fast as it can, and gains nothing on its leader.
     #[must_use]
     pub fn is_falling_behind(&self, follower: BrokerId, partition: PartitionId) -> bool {
-        self.hosts.storage.0.transfer(follower, partition).is_some_and(|it| {
+        self.hosts.storage.transfer(follower, partition).is_some_and(|it| {
             it.share.limited_by != LimitedBy::Writes && it.share.rate <= it.flow.write_rate
         })
     }
 
     /// Whether a member of one of a leader's ISRs can't keep up with the traffic.
     pub(super) fn is_overloaded(&self, leader: BrokerId) -> bool {
-        self.hosts.storage.0.transfers.iter().any(|it| {
+        self.hosts.storage.transfers.iter().any(|it| {
             it.flow.leader == leader && it.flow.is_in_sync && it.share.rate < it.flow.write_rate
         })
     }
@@ -98,12 +98,12 @@ impl Cluster {
     #[must_use]
     pub fn outruns_minimum(&self, partition: PartitionId) -> bool {
         let Some(state) = self.registration(partition) else { return false };
-        let is_slow =
-            |id: &BrokerId| {
-                self.hosts.storage.0.transfer(*id, partition).is_some_and(|it| {
-                    it.flow.write_rate > 0 && self.is_falling_behind(*id, partition)
-                })
-            };
+        let is_slow = |id: &BrokerId| {
+            self.hosts
+                .storage
+                .transfer(*id, partition)
+                .is_some_and(|it| it.flow.write_rate > 0 && self.is_falling_behind(*id, partition))
+        };
         let min_isr = effective_min_isr(
             self.min_insync_replicas(partition).into(),
             state.replicas.len(),
@@ -122,7 +122,7 @@ impl Cluster {
         let is_awaited = |it: &Transfer| {
             it.flow.is_in_sync || self.awaits_outsider(it.flow.leader, it.partition)
         };
-        self.hosts.storage.0.transfers.iter().any(|it| it.flow.is_behind && is_awaited(it))
+        self.hosts.storage.transfers.iter().any(|it| it.flow.is_behind && is_awaited(it))
     }
 
     /// Whether the high watermark is behind the whole ISR, because it waits for a follower that had recently caught up.
@@ -132,7 +132,7 @@ impl Cluster {
                 && it.flow.is_behind
                 && !it.flow.is_in_sync
         };
-        self.hosts.storage.0.transfers.iter().any(copies)
+        self.hosts.storage.transfers.iter().any(copies)
             && self.replica(leader, partition).is_some_and(|replica| {
                 let (committed, Some(state)) = (replica.log.high_watermark(), replica.leadership())
                 else {
@@ -150,7 +150,7 @@ impl Cluster {
 
     /// Whether a follower needs longer for its backlog than a write waits for it.
     pub(crate) fn is_far_behind(&self, follower: BrokerId, partition: PartitionId) -> bool {
-        self.hosts.storage.0.transfer(follower, partition).is_some_and(|it| {
+        self.hosts.storage.transfer(follower, partition).is_some_and(|it| {
             it.flow.is_in_sync
                 && it.flow.is_behind
                 && self.backlog_of(it)
@@ -161,7 +161,7 @@ impl Cluster {
     /// How much longer a starting broker recovers its logs.
     #[must_use]
     pub fn log_recovery_left(&self, broker: BrokerId) -> Option<Millis> {
-        let until = self.hosts.storage.0.recoveries.get(&broker)?.end;
+        let until = self.hosts.storage.recoveries.get(&broker)?.end;
         until
             .elapsed()
             .checked_sub(self.now())
@@ -171,7 +171,7 @@ impl Cluster {
     /// How much of its log recovery it has done.
     #[must_use]
     pub fn log_recovery_percent(&self, broker: BrokerId) -> Option<u8> {
-        let time = self.hosts.storage.0.recoveries.get(&broker)?;
+        let time = self.hosts.storage.recoveries.get(&broker)?;
         Some(
             100 - (100 * self.log_recovery_left(broker)?).div_ceil(time.end.since(time.start))
                 as u8,
@@ -181,7 +181,7 @@ impl Cluster {
     /// Whether a copy or a log recovery is in progress that will end.
     #[must_use]
     pub fn is_rebuilding(&self) -> bool {
-        let storage = &self.hosts.storage.0;
+        let storage = &self.hosts.storage;
         let gains = |it: &Transfer| {
             !it.flow.is_in_sync
                 && it.share.rate > it.flow.write_rate

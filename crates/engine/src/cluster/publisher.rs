@@ -17,7 +17,7 @@ impl Cluster {
     /// The state of the producing application.
     #[must_use]
     pub fn publisher(&self) -> &Publisher {
-        &self.group.0.publisher
+        &self.group.publisher
     }
 
     /// Whether a write has to wait at a gate. Transactions pass, because they could time out there.
@@ -29,17 +29,17 @@ impl Cluster {
     }
 
     pub(super) fn hold(&mut self, write: &Produce) {
-        self.group.0.publisher.held.push(write.clone());
+        self.group.publisher.held.push(write.clone());
         self.effects.fact(Fact::WriteHeld { name: Rc::clone(&write.name) });
     }
 
     /// Sends the held writes whose gate is open. Keys are hashed only now.
     pub(super) fn release_writes(&mut self) {
-        for write in std::mem::take(&mut self.group.0.publisher.held) {
+        for write in std::mem::take(&mut self.group.publisher.held) {
             if !self.is_gated(&write) && self.check(&Command::Produce(write.clone())).is_ok() {
                 self.hand_to_producer(&write);
             } else {
-                self.group.0.publisher.held.push(write);
+                self.group.publisher.held.push(write);
             }
         }
     }
@@ -51,7 +51,7 @@ impl Cluster {
 
     pub(super) fn publish_event(&mut self, event: &Rc<str>, to: [PartitionId; 2], acks: Acks) {
         for partition in to {
-            let publisher = &mut self.group.0.publisher;
+            let publisher = &mut self.group.publisher;
             let index = publisher.deliveries.len();
             let (event, attempts) = (Rc::clone(event), Vec::new());
             publisher.deliveries.push(Delivery { event, partition, acks, attempts, not_before: 0 });
@@ -77,11 +77,11 @@ impl Cluster {
             return;
         };
         let [original, copy] = [original, batch].map(|id| self.ledger.batch(id).first);
-        self.ledger.outside.0.copies.insert(copy, original);
-        let delivery = &mut self.group.0.publisher.deliveries[index];
+        self.ledger.outside.copies.insert(copy, original);
+        let delivery = &mut self.group.publisher.deliveries[index];
         if let Some(first_attempt) = delivery.attempts.first() {
             let sent_at = self.ledger.sent_at(self.ledger.batch(*first_attempt).first);
-            self.ledger.first_send_times.0.insert(copy, sent_at);
+            self.ledger.first_send_times.insert(copy, sent_at);
         }
         delivery.attempts.push(batch);
         delivery.not_before = self.now + RELAY_INTERVAL;
@@ -112,16 +112,16 @@ impl Cluster {
 
     /// Removes acknowledged deliveries from the outbox, and sends the next ones.
     pub(super) fn relay_outbox(&mut self) {
-        let mut outbox = std::mem::take(&mut self.group.0.publisher.outbox);
+        let mut outbox = std::mem::take(&mut self.group.publisher.outbox);
         outbox.retain(|index| {
             !matches!(
                 self.last_outcome(&self.publisher().deliveries[*index]),
                 Some(ProduceOutcome::Acked(_))
             )
         });
-        self.group.0.publisher.outbox = outbox;
+        self.group.publisher.outbox = outbox;
         for index in self.next_deliveries() {
-            let delivery = &self.group.0.publisher.deliveries[index];
+            let delivery = &self.group.publisher.deliveries[index];
             if self.now < delivery.not_before || self.ledger.written_count() >= RECORDS_MAX {
                 continue;
             }

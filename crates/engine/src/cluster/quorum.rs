@@ -189,7 +189,7 @@ impl Cluster {
 
     /// Asks the active controller for another set of voters.
     pub(crate) fn change_voters(&mut self, controller: BrokerId, change: VoterChange) {
-        if self.deployment().has_static_quorum {
+        if self.config().has_static_quorum {
             return self
                 .effects
                 .fact(Fact::VotersRefused { controller, error: STATIC_QUORUM_ERROR });

@@ -43,25 +43,25 @@ impl Cluster {
     /// The bytes that a subscriber has yet to read.
     pub(super) fn unread_bytes(&self, key: (Subscriber, PartitionId), read: &Read) -> u64 {
         let entries = self.readable(key.0, key.1, read.offset);
-        self.ledger.sizes.0.sum(entries).saturating_add_signed(-read.ahead.max(0))
+        self.ledger.sizes.sum(entries).saturating_add_signed(-read.ahead.max(0))
     }
 
     /// Lets the consumers that are behind read for a time.
     pub(super) fn move_reads(&mut self, time: Millis) {
-        let mut reads = std::mem::take(&mut self.hosts.storage.0.reads);
+        let mut reads = std::mem::take(&mut self.hosts.storage.reads);
         for (&(subscriber, partition), read) in
             reads.iter_mut().filter(|(_, read)| read.limit.is_some())
         {
-            let most = self.ledger.sizes.0.sum(self.readable(subscriber, partition, read.offset));
+            let most = self.ledger.sizes.sum(self.readable(subscriber, partition, read.offset));
             let moved = read.ahead.saturating_add_unsigned(bytes_in(read.rate, time));
             read.ahead = moved.min(most.cast_signed().max(read.ahead));
         }
-        self.hosts.storage.0.reads = reads;
+        self.hosts.storage.reads = reads;
     }
 
     /// Notes how long the bytes have waited that each consumer has just read. A lag can peak in the middle of a record.
     pub(super) fn note_read_waits(&mut self) {
-        let mut reads = std::mem::take(&mut self.hosts.storage.0.reads);
+        let mut reads = std::mem::take(&mut self.hosts.storage.reads);
         for (&(subscriber, partition), read) in reads.iter_mut() {
             let mut bytes =
                 if read.limit.is_some() { read.ahead.max(0).cast_unsigned() } else { 0 };
@@ -85,7 +85,7 @@ impl Cluster {
                 }
             }
         }
-        self.hosts.storage.0.reads = reads;
+        self.hosts.storage.reads = reads;
     }
 
     /// What the consumers that can fall behind want to fetch. It also starts their reads at their positions.
@@ -148,7 +148,7 @@ impl Cluster {
         broker: BrokerId,
     ) -> bool {
         self.hosts.append_limit(broker).is_some()
-            || self.hosts.storage.0.reads.contains_key(&(subscriber, partition))
+            || self.hosts.storage.reads.contains_key(&(subscriber, partition))
     }
 
     /// Starts a read again where its consumer has moved to, or where retention has overtaken it inside a record.
@@ -159,26 +159,26 @@ impl Cluster {
         let first = self.readable(subscriber, partition, position).first();
         let next = first.filter(|_| !is_deleted).map(|entry| entry.record);
         let read =
-            self.hosts.storage.0.reads.get_or_insert_with((subscriber, partition), Read::default);
+            self.hosts.storage.reads.get_or_insert_with((subscriber, partition), Read::default);
         if read.offset != position || is_deleted {
             if let (Subscriber::Group(index), Some(record)) = (subscriber, read.next) {
                 let processed = read.progress(record).saturating_sub(read.missed);
-                let parts = &mut self.ledger.outside.0.groups[index].processed_parts.0;
+                let parts = &mut self.ledger.outside.groups[index].processed_parts;
                 parts.extend((processed > 0).then_some((record, processed)));
             }
             (read.offset, read.ahead, read.missed) = (position, 0, 0);
             (read.is_out_of_range, read.longest_wait) = (false, 0);
         }
         read.next = next;
-        if self.now == 0 && self.hosts.deployment.capacity.0.has_read_preloads.0 {
+        if self.now == 0 && self.config.capacity.has_read_preloads {
             let preloads =
                 self.config.preloads.iter().filter(|preload| preload.partition == partition);
-            let sizes = preloads
-                .filter_map(|preload| self.hosts.deployment.capacity.0.preloads.get(&preload.name));
+            let sizes =
+                preloads.filter_map(|preload| self.config.capacity.preloads.get(&preload.name));
             read.ahead =
                 if position == Offset::ZERO { sizes.sum::<u64>().cast_signed() } else { 0 };
         }
-        let deleted = next.map_or(0, |record| self.ledger.sizes.0.deleted(record));
+        let deleted = next.map_or(0, |record| self.ledger.sizes.deleted(record));
         let gap = deleted.saturating_add_signed(-read.ahead.max(0));
         if gap > 0 && fetch.reset == LogEdge::Earliest {
             (read.ahead, read.missed) = (deleted.cast_signed(), read.missed + gap);
@@ -189,7 +189,7 @@ impl Cluster {
 
     fn demand_of(&self, fetch: &Fetch, member: Option<&GroupConsumer>) -> ReadDemand {
         let Fetch { subscriber, partition, broker, .. } = *fetch;
-        let storage = &self.hosts.storage.0;
+        let storage = &self.hosts.storage;
         let read = &storage.reads[&(subscriber, partition)];
         let write_rate =
             if self.holds_records(partition) { 0 } else { storage.growth(broker, partition) };
@@ -217,7 +217,7 @@ impl Cluster {
     /// The size of Kafka's records at a read's position, or at the end of the log.
     fn record_bytes_in(&self, partition: PartitionId, read: &Read) -> u64 {
         let last = || Some(self.acting_leader(partition)?.log.entries().last()?.record);
-        self.ledger.sizes.0.record_bytes(read.next.or_else(last))
+        self.ledger.sizes.record_bytes(read.next.or_else(last))
     }
 
     /// Divides a member's time equally among its partitions. One that keeps up with less leaves the rest to the others.
@@ -229,7 +229,7 @@ impl Cluster {
             return;
         };
         let record_bytes = |demand: &ReadDemand| {
-            let read = &self.hosts.storage.0.reads[&(demand.subscriber, demand.partition)];
+            let read = &self.hosts.storage.reads[&(demand.subscriber, demand.partition)];
             self.record_bytes_in(demand.partition, read)
         };
         let needs = Vec::from_iter(demands.iter().map(|demand| {
@@ -257,12 +257,12 @@ impl Cluster {
 
     /// Gives each read its share of the broker's bandwidth. The reads without a demand stand still.
     pub(super) fn set_read_rates(&mut self, demands: Vec<ReadDemand>, shares: &[Share]) {
-        for read in self.hosts.storage.0.reads.values_mut() {
+        for read in self.hosts.storage.reads.values_mut() {
             (read.limit, read.rate) = (None, 0);
         }
         for (demand, share) in demands.iter().zip(shares) {
             let has_speed = self.hosts.append_limit(demand.flow.leader).is_some();
-            let reads = &mut self.hosts.storage.0.reads;
+            let reads = &mut self.hosts.storage.reads;
             let Some(read) = reads.get_mut(&(demand.subscriber, demand.partition)) else {
                 continue;
             };
@@ -279,15 +279,15 @@ impl Cluster {
                 None => u64::MAX,
             };
         }
-        self.hosts.storage.0.read_demands = demands;
+        self.hosts.storage.read_demands = demands;
     }
 
     /// Responds to the waiting fetches whose next record has been read far enough.
     pub(super) fn wake_readers(&mut self) {
-        for index in 0..self.hosts.storage.0.read_demands.len() {
+        for index in 0..self.hosts.storage.read_demands.len() {
             let ReadDemand { subscriber, partition, flow, .. } =
-                self.hosts.storage.0.read_demands[index];
-            let read = self.hosts.storage.0.reads[&(subscriber, partition)];
+                self.hosts.storage.read_demands[index];
+            let read = self.hosts.storage.reads[&(subscriber, partition)];
             let Some(size) = read.next.map(|record| self.ledger.size_of(record)) else { continue };
             if size <= read.lead.saturating_add_signed(read.ahead) || read.is_out_of_range {
                 let (mut turn, mut nodes) = self.turn(Node::Broker(flow.leader));
@@ -310,7 +310,7 @@ impl Cluster {
         let Some(member) = member.filter(|member| member.work.is_empty()) else { return };
         let (group, commit) = (member.group, self.group_at(member.group).config().commit);
         let applies_duplicates = member.applies_duplicates();
-        let storage = &mut self.hosts.storage.0;
+        let storage = &mut self.hosts.storage;
         let own =
             storage.read_demands.iter().filter(|demand| demand.flow.follower == consumer_id(id));
         let own = Vec::from_iter(own.filter(|demand| demand.limit.is_some()));
@@ -329,7 +329,7 @@ impl Cluster {
             } else {
                 read.ahead -= bytes.cast_signed();
                 if applies_duplicates {
-                    self.ledger.outside.0.groups[group].repeated_bytes.0 += bytes;
+                    self.ledger.outside.groups[group].repeated_bytes += bytes;
                 }
             }
         }

@@ -44,7 +44,7 @@ impl Cluster {
         else {
             return;
         };
-        let (deadlines, delay) = (&mut self.network.request_deadlines.0, sent.due - sent.sent);
+        let (deadlines, delay) = (&mut self.network.request_deadlines, sent.due - sent.sent);
         let is_too_slow = if sent.from == Node::Broker(follower) {
             deadlines.remove(&(follower, leader));
             timeout < 2 * delay
@@ -61,7 +61,7 @@ impl Cluster {
 
     /// The follower closes the connection, unless it has sent another request since.
     pub(super) fn time_out_replica_request(&mut self, follower: BrokerId, leader: BrokerId) {
-        let deadlines = &mut self.network.request_deadlines.0;
+        let deadlines = &mut self.network.request_deadlines;
         if deadlines.get(&(follower, leader)) != Some(&self.now) {
             return;
         }

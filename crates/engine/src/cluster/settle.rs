@@ -66,7 +66,7 @@ impl Cluster {
 
     /// Reports the `acks=0` batches whose request was refused or dropped. Their producer is never told.
     pub(crate) fn check_unappended(&mut self, out: &mut Vec<Event>) {
-        let unappended = self.checks.unappended.0.keys().copied();
+        let unappended = self.checks.unappended.keys().copied();
         let dropped: Vec<BatchId> = unappended.filter(|id| !self.has_request(*id)).collect();
         for batch in dropped {
             let (checks, view) = self.watch();
@@ -109,7 +109,7 @@ impl Cluster {
         if about.is_none() && self.checks.is_due() {
             self.compare_logs(handling);
         }
-        if self.omits_fetch_events.0
+        if self.omits_fetch_events
             && matches!(
                 fact,
                 Fact::FetchSent { .. } | Fact::FetchNoted { .. } | Fact::FetchAnswered { .. }
@@ -151,14 +151,14 @@ impl Cluster {
         if let Verdict::AckedRecordLost(loss) = &verdict {
             self.ledger.batch_mut(loss.batch).lost_in = Some(event);
             let now = self.run_time();
-            self.checks.loss_times.0.insert(event, now);
+            self.checks.loss_times.insert(event, now);
         }
         if let Verdict::HighWatermarkWentBack { partition, leader, from, .. } = verdict
             && let Some(end) = self.replica(leader, partition).map(|replica| replica.log.end())
         {
-            self.checks.log_ends.0.insert(event, end);
+            self.checks.log_ends.insert(event, end);
             if let count @ 1.. = self.ledger.count_deleted(partition, end..from) {
-                self.checks.deleted_beyond_end.0.insert(event, count);
+                self.checks.deleted_beyond_end.insert(event, count);
             }
         }
         self.checks.verdicts.push((event, verdict));
@@ -249,7 +249,7 @@ impl Cluster {
             }
             _ => 0,
         };
-        let delay = self.deployment().rack_delay.0;
+        let delay = self.config().rack_delay;
         slow + if delay > 0 && self.crosses_racks(from, to) { delay } else { 0 }
     }
 
@@ -259,14 +259,14 @@ impl Cluster {
                 Node::Controller => Node::Voter(self.active_controller()?.id),
                 other => other,
             };
-            self.deployment().rack_of(&self.config.brokers, node)
+            self.config().rack_of(node)
         };
         rack(from).zip(rack(to)).is_some_and(|(from, to)| from != to)
     }
 
     /// The longest one-way delay between two nodes that are not slow.
     pub(super) fn longest_delay(&self) -> Millis {
-        self.config.timings.network_delay + self.deployment().rack_delay.0
+        self.config.timings.network_delay + self.config().rack_delay
     }
 
     /// Sends what was written to the metadata log to one broker, or to every one that runs and lacks some of it.
@@ -317,7 +317,7 @@ fn note(ledger: &mut Ledger, brokers: &[Broker], fact: &Fact, now: Millis) {
             ledger.note_append(batch, Append { broker, first, epoch, at: now });
         }
         Fact::CopyDeleted { partition, broker } => {
-            ledger.deleted_logs.0.push((broker, partition, now));
+            ledger.deleted_logs.push((broker, partition, now));
         }
         Fact::HighWatermarkMoved {
             partition,

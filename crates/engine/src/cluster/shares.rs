@@ -9,7 +9,7 @@ use highwater_protocol::lag::Millis;
 use highwater_protocol::{BrokerId, ErrorCode, PartitionId};
 
 use super::{Cluster, CoordinatedGroup, GroupNode};
-use crate::client::member::{GroupConsumer, GroupWish};
+use crate::client::member::{GroupConsumer, GroupRequest};
 use crate::command::Node;
 use crate::event::Fact;
 use crate::group::GroupConfig;
@@ -24,12 +24,12 @@ impl Cluster {
     pub(super) fn tend_shares(&mut self, which: usize, config: &GroupConfig, home: BrokerId) {
         let partitions: Vec<PartitionId> = self.topic_partitions(config.topic).collect();
         let mut index = 0;
-        while index < self.group.0.members.len() {
+        while index < self.group.members.len() {
             let is_heard = self.hear_member(which, index, config, home, &partitions);
             // What it says can make it say more, and others wait for what it lets go of.
             index = if is_heard { 0 } else { index + 1 };
         }
-        let CoordinatedGroup { group, shares, .. } = &mut self.group.0.groups[which];
+        let CoordinatedGroup { group, shares, .. } = &mut self.group.groups[which];
         for (id, why) in group.dismiss(shares, self.now, config.times()) {
             self.effects.fact(Fact::MemberGone { member: id.consumer, why });
         }
@@ -47,20 +47,21 @@ impl Cluster {
         partitions: &[PartitionId],
     ) -> bool {
         // A new member is a record in `__consumer_offsets`.
-        if self.members()[index].wish == Some(GroupWish::Join) && self.offsets_shortage().is_some()
+        if self.members()[index].group_request == Some(GroupRequest::Join)
+            && self.offsets_shortage().is_some()
         {
             return false;
         }
-        let GroupNode { members, groups, .. } = &mut self.group.0;
+        let GroupNode { members, groups, .. } = &mut self.group;
         let CoordinatedGroup { group, shares, .. } = &mut groups[which];
         let member = &mut members[index];
         let id = member.id;
         if member.group != which || !self.network.reaches(Node::Member(id.consumer), home) {
             return false;
         }
-        match member.wish.take() {
-            Some(GroupWish::Join) => member.beats_since = self.now,
-            Some(GroupWish::Leave(why)) => {
+        match member.group_request.take() {
+            Some(GroupRequest::Join) => member.beats_since = self.now,
+            Some(GroupRequest::Leave(why)) => {
                 if config.is_static {
                     group.leave_for_a_while(shares, id);
                 } else if group.resign(shares, id) {
@@ -117,7 +118,7 @@ impl Cluster {
 
     /// When a heartbeat can bring something new.
     fn next_heartbeat(&self, which: usize, partitions: usize) -> Option<Millis> {
-        let GroupNode { members, groups, .. } = &self.group.0;
+        let GroupNode { members, groups, .. } = &self.group;
         let CoordinatedGroup { group, shares, .. } = &groups[which];
         let is_settled = group.state == GroupState::Stable && shares.partitions() == partitions;
         let waits = members.iter().filter(|member| member.group == which).filter(|member| {

@@ -1,7 +1,7 @@
 //! Heartbeats that reach the controller, and the repeated requests of a controlled shutdown.
 
 use highwater_protocol::BrokerId;
-use highwater_protocol::control::heartbeat::{HeartbeatWish, SHUTDOWN_AGAIN_DELAY};
+use highwater_protocol::control::heartbeat::{SHUTDOWN_AGAIN_DELAY, WantedState};
 use highwater_protocol::controller::{BrokerHeartbeat, SHUTDOWN_ATTEMPTS, SHUTDOWN_RETRY_BACKOFF};
 use highwater_protocol::lag::Millis;
 
@@ -34,7 +34,7 @@ impl Cluster {
     pub(super) fn repeat_shutdown_request(&mut self, id: BrokerId, attempts: u8) {
         if self.beats(id)
             && let Some(request) = self.broker(id).map(Broker::heartbeat)
-            && request.wish == HeartbeatWish::ShutDown
+            && request.wanted == WantedState::ShutDown
         {
             self.hear_everybody();
             self.take_heartbeat(request, attempts);
@@ -58,7 +58,7 @@ impl Cluster {
                 BrokerTimer::ShutdownRetry { attempts },
             ),
             (false, true) => self.take_heartbeat(
-                BrokerHeartbeat { wish: HeartbeatWish::FenceAndShutDown, ..request },
+                BrokerHeartbeat { wanted: WantedState::FenceAndShutDown, ..request },
                 attempts,
             ),
             (false, false) => self.end_process(id, Stop::Clean, handling),

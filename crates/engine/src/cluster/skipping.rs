@@ -71,7 +71,8 @@ impl Cluster {
             dirty: _,
             flushed_at: _,
             // Time does not change these.
-            deployment: _,
+            log_dirs: _,
+            initial_limits: _,
             offline: _,
             dirs: _,
             new_disks: _,
@@ -80,33 +81,33 @@ impl Cluster {
         // They advance in this order.
         [
             component(producer),
-            component(&transaction_coordinator.0),
+            component(transaction_coordinator),
             component(hosts),
-            component(&storage.0),
-            component(&storage.0.reads),
+            component(storage),
+            component(&storage.reads),
             component(brokers),
             component(network),
             component(agenda),
-            component(&group.0),
-            component(&remote.0),
+            component(group),
+            component(remote),
             component(&LogTasks),
             component(controller),
         ]
     }
 
     pub(crate) fn fast_forward(&self) -> FastForward {
-        self.deployment().capacity.0.fast_forward
+        self.config().capacity.fast_forward
     }
 
     /// The most that a skip may take before the next step at `next_at` on the nodes' clock. A skip begins after the last
     /// step of a second.
     pub(crate) fn skip_limit(&self, next_at: Millis, until: Millis) -> Option<SteadyTime> {
-        let clock = &self.ledger.clock.0;
+        let clock = &self.ledger.clock;
         let most = until.checked_sub(self.now())?.min(SKIPPED_MAX - clock.skipped());
         let may_begin = self.now / 1_000 < next_at / 1_000
             && most >= SKIP_MIN
             && clock.last_skip() != Some(self.now)
-            && self.hosts.storage.0.changed_at + MARGIN <= self.now
+            && self.hosts.storage.changed_at + MARGIN <= self.now
             && self.fast_forward() != FastForward::Off;
         may_begin.then(|| SteadyTime::until_change(most))
     }
@@ -124,14 +125,14 @@ impl Cluster {
     pub(crate) fn steady_time(&self, until: Millis) -> Option<Millis> {
         let limit = self.skip_limit(self.agenda.next_at()?, until)?;
         let writes = self.newest_skipped_writes()?;
-        limit.shortest(self.steady_times(&writes), self.ledger.clock.0.skipped())
+        limit.shortest(self.steady_times(&writes), self.ledger.clock.skipped())
     }
 
     /// Advances every component by a part of a skip that is at most [`Cluster::time_to_next_deletion`].
     /// Returns the work that this took, in replicas.
     pub(crate) fn skip_part(&mut self, writes: &[SkippedWrites], time: Millis) -> u32 {
         writes.iter().for_each(|writes| self.add_writes(writes, writes.bytes_in(time), time));
-        self.ledger.clock.0.skip(self.now, time);
+        self.ledger.clock.skip(self.now, time);
         for component in self.components() {
             (component.advance)(self, time);
         }

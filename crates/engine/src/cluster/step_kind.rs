@@ -45,7 +45,7 @@ impl Cluster {
 
     #[inline]
     pub(super) fn has_rebalance(&self) -> bool {
-        !self.group.0.groups.is_empty() && self.groups().any(GroupStatus::is_rebalancing)
+        !self.group.groups.is_empty() && self.groups().any(GroupStatus::is_rebalancing)
     }
 
     /// More happens in such a step where a write can fail, where a leader changes its ISR in ZooKeeper at once, and where
@@ -56,7 +56,7 @@ impl Cluster {
             && self.kafka().isr_change() != IsrChange::ZooKeeperWrite
             && self.quorum.voters.is_empty()
             && !self.has_rebalance()
-            && self.group.0.publisher.outbox.is_empty()
+            && self.group.publisher.outbox.is_empty()
             && !self.ledger.has_transactions();
         if is_plain { StepKind::Replication } else { StepKind::Other }
     }

@@ -15,22 +15,22 @@ use crate::ledger::{Batch, ProduceOutcome};
 impl Cluster {
     pub(super) fn account_for(&mut self, fact: &Fact) {
         if !is_routine(fact) {
-            self.hosts.storage.0.changed_at = self.now;
+            self.hosts.storage.changed_at = self.now;
         }
         match *fact {
             Fact::Appended { broker, partition, first, end, .. } => {
-                self.hosts.storage.0.log_mut(broker, partition).stored +=
+                self.hosts.storage.log_mut(broker, partition).stored +=
                     self.bytes_between(broker, partition, first, end);
                 self.flush_rolled_segments(broker, partition);
             }
             Fact::Replicated { broker, partition, from, to } => {
                 let bytes = self.bytes_between(broker, partition, from, to);
-                let log = self.hosts.storage.0.log_mut(broker, partition);
+                let log = self.hosts.storage.log_mut(broker, partition);
                 (log.received, log.next) = (log.received - bytes as i64, None);
                 self.flush_rolled_segments(broker, partition);
             }
             Fact::CopyDeleted { broker, partition } => {
-                _ = self.hosts.storage.0.logs.remove(&(broker, partition))
+                _ = self.hosts.storage.logs.remove(&(broker, partition))
             }
             Fact::BecameLeader { broker, partition, .. } => {
                 self.keep_partial_entry(broker, partition)
@@ -41,11 +41,11 @@ impl Cluster {
                 self.free_records_before(partition, to)
             }
             Fact::Stopped { broker, .. }
-                if !self.hosts.storage.0.recoveries.contains_key(&broker) =>
+                if !self.hosts.storage.recoveries.contains_key(&broker) =>
             {
                 let time = self.now() % RECOVERY_CHECKPOINT_INTERVAL;
                 for partition in self.partitions() {
-                    let storage = &mut self.hosts.storage.0;
+                    let storage = &mut self.hosts.storage;
                     let bytes = bytes_in(storage.growth(broker, partition), time);
                     if let Some(log) = storage.logs.get_mut(&(broker, partition)) {
                         log.since_checkpoint = bytes;
@@ -60,20 +60,20 @@ impl Cluster {
     pub(super) fn free_records_before(&mut self, partition: PartitionId, offset: Offset) {
         for id in self.config.brokers.clone() {
             let kept = self.bytes_between(id, partition, offset, Offset(u32::MAX));
-            let log = self.hosts.storage.0.log_mut(id, partition);
+            let log = self.hosts.storage.log_mut(id, partition);
             log.stored = log.stored.min(kept.saturating_add_signed(log.received));
         }
     }
 
     pub(super) fn account_for_removal(&mut self, removal: &LostRecords) {
-        let log = self.hosts.storage.0.log_mut(removal.broker, removal.partition);
+        let log = self.hosts.storage.log_mut(removal.broker, removal.partition);
         if removal.from < removal.to {
             *log = LogBytes::default();
         } else if removal.to < removal.from {
             let kept = log
                 .stored
                 .saturating_add_signed(-log.received)
-                .saturating_sub(self.ledger.sizes.0.sum(&removal.entries));
+                .saturating_sub(self.ledger.sizes.sum(&removal.entries));
             // Bytes of the remaining entries can still be on their way.
             log.stored = log.stored.min(kept);
             log.received = log.stored as i64 - kept as i64;
@@ -88,24 +88,24 @@ impl Cluster {
         to: Offset,
     ) -> u64 {
         self.replica(broker, partition)
-            .map_or(0, |it| self.ledger.sizes.0.sum(it.log.range(from, to)))
+            .map_or(0, |it| self.ledger.sizes.sum(it.log.range(from, to)))
     }
 
     /// An entry that ends in the active segment counts as flushed only if it is larger than a segment and than a record of the traffic.
     fn flush_rolled_segments(&mut self, broker: BrokerId, partition: PartitionId) {
         let Some(log) = self.replica(broker, partition).map(|it| &it.log) else { return };
-        let bytes = self.hosts.storage.0.log(broker, partition);
+        let bytes = self.hosts.storage.log(broker, partition);
         let size = bytes.stored.saturating_add_signed(-bytes.received);
-        let topic = self.deployment().capacity.0.topic(&self.config, partition);
+        let topic = self.config().topic_sizes(partition);
         let (active, unflushed) = (topic.active(size), log.range(log.recovery_point(), log.end()));
-        let inside = self.ledger.sizes.0.count_within(unflushed.iter().rev(), active);
+        let inside = self.ledger.sizes.count_within(unflushed.iter().rev(), active);
         let straddles = unflushed
             .iter()
             .rev()
             .nth(inside as usize)
             .map(|it| self.ledger.size_of(it.record))
             .is_some_and(|it| {
-                topic.active(it) == it || it <= self.hosts.storage.0.tolerance(partition)
+                topic.active(it) == it || it <= self.hosts.storage.tolerance(partition)
             });
         let rolled = Offset(log.end().0 - inside - u32::from(straddles));
         // A broker recognizes a retry only by a whole batch.
@@ -136,7 +136,7 @@ impl Cluster {
                 .batch_of(*it)
                 .is_some_and(|(id, _)| self.ledger.batch(id).appends.len() <= 1)
         });
-        let (storage, sizes) = (&mut self.hosts.storage.0, &mut self.ledger.sizes.0);
+        let (storage, sizes) = (&mut self.hosts.storage, &mut self.ledger.sizes);
         if let Some((next, last)) = storage.log(broker, partition).next.zip(last)
             && sizes.of(last) > 0
             && sizes.of(next) > 0
@@ -179,11 +179,11 @@ impl Cluster {
     }
 
     pub(super) fn restart_overtaken_followers(&mut self) {
-        for index in 0..self.hosts.storage.0.transfers.len() {
-            let transfer = self.hosts.storage.0.transfers[index];
+        for index in 0..self.hosts.storage.transfers.len() {
+            let transfer = self.hosts.storage.transfers[index];
             if let Some(gap) = self.deleted_ahead_of(&transfer) {
                 let (partition, follower) = (transfer.partition, transfer.flow.follower);
-                let log = self.hosts.storage.0.log_mut(follower, partition);
+                let log = self.hosts.storage.log_mut(follower, partition);
                 if log.received > 0 {
                     self.effects.fact(Fact::Overtaken { partition, broker: follower });
                 }
@@ -195,9 +195,9 @@ impl Cluster {
     pub(super) fn check_disk_space(&mut self) {
         for broker in self.brokers.iter().map(|it| it.id) {
             let size = self.hosts.limit(broker, Limit::DiskSize).map_or(u64::MAX, |it| it.bytes);
-            for dir in 1..=self.hosts.deployment.log_dirs {
+            for dir in 1..=self.config.log_dirs {
                 let used = self.hosts.dir_used(broker, dir);
-                let peak = &mut self.hosts.storage.0.usage.peak_disk;
+                let peak = &mut self.hosts.storage.usage.peak_disk;
                 *peak = used.min(size).max(*peak);
                 if used >= size && !self.hosts.faults.contains_key(&(broker, dir)) {
                     self.hosts.faults.insert((broker, dir), DiskFault::Full);
@@ -206,15 +206,15 @@ impl Cluster {
             }
         }
         let now = self.run_time();
-        self.hosts.storage.0.deleted.retain(|it| now < it.until);
+        self.hosts.storage.deleted.retain(|it| now < it.until);
     }
 
     pub(super) fn set_limit(&mut self, broker: BrokerId, limit: Limit, value: Option<LimitValue>) {
-        self.hosts.storage.0.limits.insert((broker, limit), value);
+        self.hosts.storage.limits.insert((broker, limit), value);
         if limit == Limit::FollowerThrottle {
             self.hosts.quotas.remove(&broker);
         }
-        for dir in 1..=self.deployment().log_dirs {
+        for dir in 1..=self.config().log_dirs {
             let has_room = limit == Limit::DiskSize
                 && value.is_none_or(|it| self.hosts.dir_used(broker, dir) < it.bytes);
             if has_room {

@@ -10,12 +10,12 @@ use crate::broker::Broker;
 impl Cluster {
     #[must_use]
     pub fn is_tiered(&self, partition: PartitionId) -> bool {
-        self.deployment().tiering_of(&self.config, partition).is_some()
+        self.config().tiering_of(partition).is_some()
     }
 
     #[must_use]
     pub fn is_remote_storage_down(&self) -> bool {
-        self.hosts.remote.0.is_down
+        self.hosts.remote.is_down
     }
 
     /// In the order of their upload.
@@ -23,13 +23,13 @@ impl Cluster {
         &self,
         partition: PartitionId,
     ) -> impl DoubleEndedIterator<Item = &RemoteSegment> {
-        self.hosts.remote.0.logs.get(&partition).into_iter().flat_map(|it| it.segments())
+        self.hosts.remote.logs.get(&partition).into_iter().flat_map(|it| it.segments())
     }
 
     /// How far the leader's log is uploaded.
     #[must_use]
     pub fn uploaded_end(&self, partition: PartitionId) -> Option<Offset> {
-        Some(self.hosts.remote.0.uploaded(partition, &self.acting_leader(partition)?.log).0)
+        Some(self.hosts.remote.uploaded(partition, &self.acting_leader(partition)?.log).0)
     }
 
     /// The bytes of a broker's log that are not uploaded.
@@ -37,8 +37,8 @@ impl Cluster {
     #[must_use]
     pub fn bytes_to_upload(&self, broker: BrokerId, partition: PartitionId) -> Option<u64> {
         let log = &self.replica(broker, partition).filter(|_| self.is_tiered(partition))?.log;
-        let (uploaded, partial) = self.hosts.remote.0.uploaded(partition, log);
-        Some(self.ledger.sizes.0.sum(log.range(uploaded, log.end())).saturating_sub(partial))
+        let (uploaded, partial) = self.hosts.remote.uploaded(partition, log);
+        Some(self.ledger.sizes.sum(log.range(uploaded, log.end())).saturating_sub(partial))
     }
 
     /// Whether a follower can't start its copy, because remote storage is down.
@@ -74,7 +74,7 @@ impl Cluster {
     }
 
     pub(super) fn run_remote_log_tasks(&mut self) {
-        if self.deployment().has_tiered_topics() {
+        if self.config().has_tiered_topics() {
             self.network
                 .listening
                 .minus(self.network.frozen)
@@ -85,13 +85,13 @@ impl Cluster {
 
     /// Preloaded records were written long ago, so uploads and local retention by size have dealt with them.
     pub(crate) fn tier_preloads(&mut self) {
-        if self.deployment().has_tiered_topics() {
+        if self.config().has_tiered_topics() {
             self.run_remote_log_tasks();
             self.network
                 .listening
                 .iter()
                 .for_each(|id| self.at_broker(id, Broker::delete_local_segments));
-            self.hosts.storage.0.deleted.clear();
+            self.hosts.storage.deleted.clear();
             self.settle(&mut Handling::of(None, &mut Vec::new()));
         }
     }

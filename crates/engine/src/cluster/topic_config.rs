@@ -53,7 +53,7 @@ impl Cluster {
     #[must_use]
     pub fn log_config(&self, id: PartitionId) -> LogConfig {
         let Some((topic, _)) = self.config.partition(id) else { return LogConfig::default() };
-        self.deployment().log_config(&topic.name, topic.retention.0, topic.compaction_lag.0)
+        self.config().log_config(&topic.name, topic.retention, topic.compaction_lag)
     }
 
     fn changed_log_config(&self, id: PartitionId, changes: &[TopicChange]) -> LogConfig {
@@ -69,7 +69,7 @@ impl Cluster {
     fn accepts_log_config(&self, id: PartitionId, new: &LogConfig) -> bool {
         // The offsets topic is compacted, although its settings here don't say so.
         !(new.tiering.is_enabled && self.config.is_internal(id))
-            && self.log_config(id).can_change_to(new, self.kafka, self.deployment().log_dirs)
+            && self.log_config(id).can_change_to(new, self.kafka, self.config().log_dirs)
     }
 
     /// Refuses what the model can't play. A change that Kafka rejects is carried out, and gets an error.
@@ -105,9 +105,9 @@ impl Cluster {
         let turns_tiering_off = self.is_tiered(id) && !new.tiering.is_enabled;
         let topics = &mut Rc::make_mut(&mut self.config).topics;
         for config in topics.iter_mut().filter(|config| config.name == topic) {
-            (config.retention.0, config.compaction_lag.0) = (new.retention, new.compaction_lag);
+            (config.retention, config.compaction_lag) = (new.retention, new.compaction_lag);
         }
-        Rc::make_mut(&mut self.hosts.deployment).set_log_config(&topic, &new);
+        Rc::make_mut(&mut self.config).set_log_config(&topic, &new);
         for change in changes {
             match *change {
                 TopicChange::MinInsyncReplicas(count) => {
@@ -135,11 +135,11 @@ impl Cluster {
     /// Starts the timers that running brokers lack: the retention check, and the log cleaner and the remote log task if a
     /// topic needs them. A timer is not in the agenda until its step ends, so a step calls this method at most once.
     pub(crate) fn start_log_tasks(&mut self) {
-        let compacts = self.config.topics.iter().any(|topic| topic.retention.0.policy.compacts());
-        let deployment = self.deployment();
-        let upload_delay = deployment
+        let compacts = self.config.topics.iter().any(|topic| topic.retention.policy.compacts());
+        let config = self.config();
+        let upload_delay = config
             .has_tiered_topics()
-            .then(|| deployment.brokers.remote_log_task_interval.0.unwrap_or(TASK_INTERVAL));
+            .then(|| config.broker_settings.remote_log_task_interval.unwrap_or(TASK_INTERVAL));
         for broker in self.brokers.iter().filter(|broker| broker.is_up()) {
             let (id, incarnation) = (broker.id, broker.incarnation);
             let started = self.network.listening_since.get(&id).copied().unwrap_or_default();

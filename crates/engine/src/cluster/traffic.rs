@@ -32,13 +32,13 @@ impl Cluster {
     #[doc(hidden)]
     #[must_use]
     pub fn assumes_rebootstrap(&self) -> bool {
-        self.hosts.storage.0.assumes_rebootstrap.0
+        self.hosts.storage.assumes_rebootstrap
     }
 
     /// Prepares the write that is due for the traffic to a partition or its topic.
     pub(super) fn plan_write(&mut self, first: PartitionId) {
         let known = self.producer.known_partitions(first, &self.config);
-        let source = self.producer.traffic.0.sources.get_mut(&first);
+        let source = self.producer.traffic.sources.get_mut(&first);
         let Some(source) =
             source.filter(|source| source.is_running && source.next_at() == self.now)
         else {
@@ -59,7 +59,7 @@ impl Cluster {
     }
 
     fn source_mut(&mut self, first: PartitionId) -> &mut Source {
-        self.producer.traffic.0.sources.get_mut(&first).expect("the traffic has been started")
+        self.producer.traffic.sources.get_mut(&first).expect("the traffic has been started")
     }
 
     /// Whether traffic without sizes can have to do anything but write its next record in turn.
@@ -87,7 +87,7 @@ impl Cluster {
             timeout = timeout.filter(|_| source.retries_until_timeout()).or(Some(longest_wait));
         }
         let bytes = queues.iter().map(|queue| queue.waiting).sum();
-        self.hosts.storage.0.assumes_large_buffers.0 |=
+        self.hosts.storage.assumes_large_buffers |=
             self.memory_of(source).is_none() && source.is_java() && bytes > BUFFER_MEMORY;
         let conditions = Conditions {
             queues,
@@ -108,7 +108,7 @@ impl Cluster {
         (blocking.buffer.bytes, blocking.buffer.memory) = (bytes, memory);
         blocking.timeout = conditions.timeout;
         let (actual, equal) = source.stalled_shares(&conditions.queues);
-        let sums = &mut self.producer.traffic.0.stalled_shares.0;
+        let sums = &mut self.producer.traffic.stalled_shares;
         *sums = (sums.0 + actual, sums.1 + equal);
         self.note_block(first, cause);
         if has_new_loads && self.has_sizes() {
@@ -141,7 +141,7 @@ impl Cluster {
         let after = now - source.blocking.waits_since.unwrap_or(now);
         let memory = source.blocking.buffer.memory.unwrap_or(0);
         let block = blocked_by.map(|cause| Block { cause, after });
-        let first_block = &mut self.producer.traffic.0.shortfall.0.first_block;
+        let first_block = &mut self.producer.traffic.shortfall.first_block;
         *first_block = first_block.or(block);
         // A slow replica has an event of its own.
         match (former, blocked_by) {
@@ -156,7 +156,7 @@ impl Cluster {
 
     /// The `buffer.memory` of an application's producers. If that is set, traffic without `producers` has one.
     pub(super) fn memory_of(&self, source: &Source) -> Option<u64> {
-        let memory = self.deployment().producer_buffer.0.memory;
+        let memory = self.config().producer_buffer.memory;
         match source.plan.producers {
             Some(producers) => {
                 Some(memory.unwrap_or(BUFFER_MEMORY).saturating_mul(producers.count.into()))
@@ -168,7 +168,7 @@ impl Cluster {
     /// An application's queue for a partition, and for how long its oldest batch has waited.
     fn queue_of(&self, source: &Source, partition: PartitionId) -> (PartitionQueue, Millis) {
         let (traffic, acks) = (self.traffic(), source.plan.traffic.acks);
-        let buffer = traffic.buffers.0.get(&partition);
+        let buffer = traffic.buffers.get(&partition);
         let buffered = buffer.map_or(0, |buffer| buffer.bytes());
         let is_served = match buffer {
             Some(_) => self.accepts_writes(partition, acks),
@@ -219,11 +219,11 @@ impl Cluster {
     pub(super) fn discard_metadata_if_due(&mut self) {
         let Some(since) = self.producer.metadata.unreachable_since() else { return };
         let (settings, are_down) =
-            (self.deployment().producer_buffer.0, self.network.informed.is_empty());
+            (self.config().producer_buffer, self.network.informed.is_empty());
         if settings.discards_metadata(self.now - since, are_down, self.kafka)
             && !self.reaches_any_broker()
         {
-            self.hosts.storage.0.assumes_rebootstrap.0 |=
+            self.hosts.storage.assumes_rebootstrap |=
                 are_down && self.producer.is_java() && !self.producer.lacks_metadata();
             self.producer.discard_metadata();
         }
@@ -231,7 +231,7 @@ impl Cluster {
 
     /// Whether the traffic's producer is going to discard its metadata if the brokers stay unreachable.
     pub(super) fn will_discard_metadata(&self) -> bool {
-        let settings = self.deployment().producer_buffer.0;
+        let settings = self.config().producer_buffer;
         self.producer.metadata.unreachable_since().is_some()
             && settings.discards_metadata(Millis::MAX, false, self.kafka)
             && self.has_traffic()

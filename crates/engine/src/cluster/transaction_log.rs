@@ -13,7 +13,7 @@ use crate::event::Fact;
 
 impl Cluster {
     pub(crate) fn transaction_log_shortage(&self) -> Option<Shortage> {
-        let settings = &self.deployment().brokers;
+        let settings = &self.config().broker_settings;
         let (replicas, min_isr) =
             (settings.transaction_replication_factor, settings.transaction_min_isr);
         if !self.kafka.has_transaction_log_defaults() && replicas.or(min_isr).is_none() {
@@ -39,7 +39,7 @@ impl Cluster {
         let shortage = self.transaction_log_shortage();
         let has_waiting_writes = self.ledger.transactions.has_waiting_writes();
         self.ledger.transactions.set_writable(shortage.is_none());
-        let coordinator = &mut self.transaction_coordinator.0;
+        let coordinator = &mut self.transaction_coordinator;
         let shortage = shortage.filter(|_| has_waiting_writes || !coordinator.ending.is_empty());
         let was_reported =
             std::mem::replace(&mut coordinator.has_reported_shortage, shortage.is_some());

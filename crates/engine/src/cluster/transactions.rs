@@ -46,7 +46,7 @@ impl Cluster {
             self.ledger.batch_mut(batch).part = TransactionPart::Marker(id, end);
             let marker =
                 PendingMarker { transaction: id, batch, attempt: 0, state: MarkerState::Queued };
-            self.transaction_coordinator.0.markers.push(marker);
+            self.transaction_coordinator.markers.push(marker);
         }
     }
 
@@ -77,7 +77,7 @@ impl Cluster {
         let is_ongoing =
             current.is_ongoing() && current.requested.is_none() && log.may_write(latest);
         let has_same_epoch = accepts_delayed_end(self.kafka)
-            || current.previous.is_some_and(|previous| log.get(previous).has_kept_epoch.0);
+            || current.previous.is_some_and(|previous| log.get(previous).has_kept_epoch);
         let is_fenced = log.get(id).is_superseded || !has_same_epoch;
         let transaction = name.clone();
         if is_fenced || !is_ongoing {
@@ -101,17 +101,17 @@ impl Cluster {
             return;
         }
         self.check_transaction_log();
-        for (id, end) in std::mem::take(&mut self.transaction_coordinator.0.ending) {
+        for (id, end) in std::mem::take(&mut self.transaction_coordinator.ending) {
             let is_part =
                 |batch: &BatchId| self.ledger.batch(*batch).part == TransactionPart::Of(id);
             if self.producer.pending.keys().any(is_part) || !self.ledger.transactions.is_writable()
             {
-                self.transaction_coordinator.0.ending.push((id, end));
+                self.transaction_coordinator.ending.push((id, end));
             } else {
                 self.end_transaction(id, end, EndedBy::Producer);
             }
         }
-        let mut markers = std::mem::take(&mut self.transaction_coordinator.0.markers);
+        let mut markers = std::mem::take(&mut self.transaction_coordinator.markers);
         for marker in &mut markers {
             match marker.state {
                 MarkerState::Sent { from, to, .. } if !self.brokers_connect(from, to) => {
@@ -127,7 +127,7 @@ impl Cluster {
                 }
             }
         }
-        self.transaction_coordinator.0.markers = markers;
+        self.transaction_coordinator.markers = markers;
     }
 
     fn brokers_connect(&self, a: BrokerId, b: BrokerId) -> bool {
@@ -176,7 +176,7 @@ impl Cluster {
         result: Result<(), ErrorCode>,
         append: Option<Append>,
     ) {
-        let markers = &mut self.transaction_coordinator.0.markers;
+        let markers = &mut self.transaction_coordinator.markers;
         let awaited = markers.iter().position(|marker| {
             (marker.batch, marker.attempt) == (batch, attempt)
                 && matches!(marker.state, MarkerState::Sent { .. })
@@ -184,7 +184,7 @@ impl Cluster {
         let Some(mut marker) = awaited.map(|index| markers.remove(index)) else { return };
         if let Err(error) = result {
             self.retry_marker(&mut marker, error);
-            return self.transaction_coordinator.0.markers.push(marker);
+            return self.transaction_coordinator.markers.push(marker);
         }
         self.ledger.acknowledge(batch, append, self.now);
         self.ledger.transactions.get_mut(marker.transaction).unacked_markers -= 1;

@@ -27,7 +27,7 @@ const RESPONSE_DELAY_MAX: Millis = 5_000;
 impl Cluster {
     /// Brings bytes, disks and rates up to the present.
     pub(crate) fn update_transfers(&mut self, out: &mut Vec<Event>) {
-        let elapsed = self.now - std::mem::replace(&mut self.hosts.storage.0.updated_at, self.now);
+        let elapsed = self.now - std::mem::replace(&mut self.hosts.storage.updated_at, self.now);
         self.move_bytes(elapsed);
         self.move_bursts(elapsed);
         self.move_reads(elapsed);
@@ -43,8 +43,8 @@ impl Cluster {
     }
 
     pub(super) fn move_bytes(&mut self, time: Millis) {
-        for index in 0..self.hosts.storage.0.transfers.len() {
-            let transfer = self.hosts.storage.0.transfers[index];
+        for index in 0..self.hosts.storage.transfers.len() {
+            let transfer = self.hosts.storage.transfers[index];
             self.carry(&transfer, bytes_in(transfer.share.rate, time));
         }
     }
@@ -65,7 +65,7 @@ impl Cluster {
         }
         let next = source.log.entry(replica.log.end()).map(|it| it.record);
         let bytes = self.missing_bytes(leader, follower, partition).min(most as i64);
-        let storage = &mut self.hosts.storage.0;
+        let storage = &mut self.hosts.storage;
         let log = storage.log_mut(follower, partition);
         log.receive(bytes);
         log.next = next;
@@ -86,13 +86,12 @@ impl Cluster {
         let end = self.replica(follower, partition).map(|it| it.log.end()).unwrap_or_default();
         let entries =
             self.replica(leader, partition).map_or(&[][..], |it| it.log.range(end, it.log.end()));
-        self.ledger.sizes.0.sum(entries) as i64
-            - self.hosts.storage.0.log(follower, partition).received
+        self.ledger.sizes.sum(entries) as i64 - self.hosts.storage.log(follower, partition).received
     }
 
     /// During its first burst, a leader's quota holds nothing back.
     fn move_bursts(&mut self, time: Millis) {
-        let storage = &mut self.hosts.storage.0;
+        let storage = &mut self.hosts.storage;
         storage
             .bursts
             .values_mut()
@@ -107,7 +106,8 @@ impl Cluster {
                 || storage.bursts.get(id).is_none_or(|(left, _)| *left == 0)
         });
         let flows: Vec<Flow> = transfers.iter().map(|it| it.flow).collect();
-        let shares = bandwidth::share(&flows, &resources, self.deployment().brokers.fetch_sizes.0);
+        let shares =
+            bandwidth::share(&flows, &resources, self.config().broker_settings.fetch_sizes);
         // The other flows have moved their bytes already, so a burst gets only what they leave.
         let taken: u64 = transfers
             .iter()
@@ -122,7 +122,7 @@ impl Cluster {
                 .filter(|it| has_bursts(it) && it.flow.leader == transfer.flow.leader)
                 .count() as u64;
             let backlog = self.backlog_of(transfer);
-            let Some((left, _)) = self.hosts.storage.0.bursts.get_mut(&transfer.flow.leader) else {
+            let Some((left, _)) = self.hosts.storage.bursts.get_mut(&transfer.flow.leader) else {
                 continue;
             };
             let bytes = bytes_in(share.rate.saturating_sub(transfer.share.rate + taken), time)
@@ -134,7 +134,7 @@ impl Cluster {
     }
 
     fn start_bursts(&mut self) {
-        let storage = &self.hosts.storage.0;
+        let storage = &self.hosts.storage;
         let burst = |leader| {
             let own =
                 || storage.transfers.iter().filter(|it| it.flow.leader == leader && has_bursts(it));
@@ -152,7 +152,7 @@ impl Cluster {
                 ))
             })
         };
-        self.hosts.storage.0.bursts =
+        self.hosts.storage.bursts =
             self.brokers.iter().filter_map(|it| Some((it.id, burst(it.id)?))).collect();
     }
 
@@ -160,7 +160,7 @@ impl Cluster {
     pub(crate) fn share_bandwidth(&mut self) {
         let has_other_writes = self.note_writes();
         let reads = self.read_demands();
-        let storage = &self.hosts.storage.0;
+        let storage = &self.hosts.storage;
         let known = storage.transfers.iter().map(|it| (it.partition, it.flow));
         let has_changed = has_other_writes || storage.changed_at == self.now;
         if !has_changed && reads == storage.read_demands && self.flows().eq(known) {
@@ -169,7 +169,8 @@ impl Cluster {
         let (partitions, mut flows): (Vec<_>, Vec<_>) = self.flows().unzip();
         flows.extend(reads.iter().map(|read| read.flow));
         let mut resources = self.resources(|_| true);
-        let shares = bandwidth::share(&flows, &resources, self.deployment().brokers.fetch_sizes.0);
+        let shares =
+            bandwidth::share(&flows, &resources, self.config().broker_settings.fetch_sizes);
         let read_shares = &shares[partitions.len()..];
         for (read, share) in reads.iter().zip(read_shares) {
             read.flow.take_from(&mut resources, share.rate);
@@ -182,9 +183,9 @@ impl Cluster {
             crosses_racks: self
                 .crosses_racks(Node::Broker(flow.leader), Node::Broker(flow.follower)),
         };
-        self.hosts.storage.0.transfers =
+        self.hosts.storage.transfers =
             partitions.into_iter().zip(flows).zip(shares).map(transfer).collect();
-        self.hosts.storage.0.resources = resources;
+        self.hosts.storage.resources = resources;
         self.start_bursts();
         self.note_unnamed_producers();
     }
@@ -192,28 +193,28 @@ impl Cluster {
     /// Notes which leaders append the traffic, and returns whether that has changed.
     fn note_writes(&mut self) -> bool {
         let mut appends = SmallMap::new();
-        self.hosts.storage.0.record_sizes.clear();
-        self.hosts.storage.0.admitting_leaders.clear();
-        for load in self.producer.traffic.0.loads() {
+        self.hosts.storage.record_sizes.clear();
+        self.hosts.storage.admitting_leaders.clear();
+        for load in self.producer.traffic.loads() {
             let elected = self.elected_leader(load.partition).and_then(|id| self.broker(id));
             if let Some(leader) =
                 elected.filter(|leader| self.admits(leader, load.partition, load.acks))
             {
                 let leader = leader.id;
-                self.hosts.storage.0.admitting_leaders.insert(load.partition, leader);
+                self.hosts.storage.admitting_leaders.insert(load.partition, leader);
             }
-            self.hosts.storage.0.record_sizes.insert(load.partition, load.record_size);
+            self.hosts.storage.record_sizes.insert(load.partition, load.record_size);
             if let Some(leader) = self.appending_leader(&load).filter(|_| load.rate > 0) {
                 *appends.get_or_insert_with((leader, load.partition), || 0) += load.rate;
             }
         }
-        let storage = &mut self.hosts.storage.0;
+        let storage = &mut self.hosts.storage;
         for inflow in &storage.inflows {
             *appends.get_or_insert_with((inflow.leader, inflow.partition), || 0) += inflow.rate;
             let size = storage.record_sizes.get_or_insert_with(inflow.partition, || 0);
             *size = inflow.record_size.max(*size);
         }
-        let known = &mut self.hosts.storage.0.appends;
+        let known = &mut self.hosts.storage.appends;
         std::mem::replace(known, appends) != *known
     }
 
@@ -243,16 +244,15 @@ impl Cluster {
         {
             return None;
         }
-        let storage = &self.hosts.storage.0;
+        let storage = &self.hosts.storage;
         let is_in_sync = leadership.isr.maximal().contains(follower.id);
         let is_listed = |id, limit| {
             self.hosts.limit(id, limit).is_some_and(|it| {
                 it.topic.is_none_or(|topic| leader.image.slots_of(topic).any(|it| it == partition))
             })
         };
-        let delay = Some(self.config.timings.network_delay).filter(|it| {
-            *it != Timings::NETWORK_DELAY || self.deployment().capacity.0.is_delay_chosen
-        });
+        let delay = Some(self.config.timings.network_delay)
+            .filter(|it| *it != Timings::NETWORK_DELAY || self.config().capacity.is_delay_chosen);
         // A member of the ISR speeds up before a write has to wait for it.
         let allowed = if is_in_sync { storage.tolerance(partition) * 5 / 6 } else { 0 };
         Some(Flow {
@@ -273,7 +273,6 @@ impl Cluster {
             let appended: u64 = self
                 .hosts
                 .storage
-                .0
                 .appends
                 .iter()
                 .filter(|(key, _)| key.0 == id && comes_first(key.1))
@@ -297,7 +296,7 @@ impl Cluster {
     /// How long the unthrottled copies in a response hold up the in-sync partitions of the same fetcher.
     pub(super) fn response_delay(&self, from: Node, to: Node) -> Millis {
         let fetched = || {
-            self.hosts.storage.0.transfers.iter().filter(|it| {
+            self.hosts.storage.transfers.iter().filter(|it| {
                 (Node::Broker(it.flow.leader), Node::Broker(it.flow.follower)) == (from, to)
             })
         };
@@ -316,10 +315,9 @@ impl Cluster {
         }
         let copies = || fetched().filter(saturates);
         let size = self
-            .deployment()
-            .brokers
+            .config()
+            .broker_settings
             .fetch_sizes
-            .0
             .response(copies().count() as u64)
             .min(copies().map(|it| self.backlog_of(it)).sum());
         time_for(size, copies().map(|it| it.share.rate).sum()).unwrap_or(0).min(RESPONSE_DELAY_MAX)

@@ -56,7 +56,7 @@ impl Cluster {
             }
             Command::Pair(_) | Command::OnTarget(_) => Err(Refusal::NoMirror),
             Command::StopRemoteStorage | Command::StartRemoteStorage
-                if !self.deployment().has_tiered_topics() =>
+                if !self.config().has_tiered_topics() =>
             {
                 Err(Refusal::NoRemoteStorage)
             }
@@ -70,7 +70,7 @@ impl Cluster {
             Command::SetClusterMinIsr(_) if self.kafka.has_dynamic_broker_configs() => Ok(()),
             Command::SetClusterMinIsr(_) => Err(Refusal::Unsupported(self.kafka)),
             Command::Producer(command) => self.check_producer_command(command),
-            Command::Produce(wish) => self.check_produce(wish),
+            Command::Produce(write) => self.check_produce(write),
             Command::Host(id, action) => self.check_host(*id, *action),
             Command::SetRecoveryStrategy(..) if !self.kafka().has_elr() => Err(Refusal::NeedsElr),
             Command::Consume(partition, _, _)
@@ -122,8 +122,7 @@ impl Cluster {
             Command::DeleteRecords(partition, to) => {
                 self.check_partition(*partition)?;
                 let topic = self.config.partition(*partition);
-                let may =
-                    topic.is_some_and(|(topic, _)| topic.retention.0.policy.allows_deletion());
+                let may = topic.is_some_and(|(topic, _)| topic.retention.policy.allows_deletion());
                 let leader = self
                     .acting_leader(*partition)
                     .filter(|it| may && !self.is_stalled(it.broker, *partition));
@@ -195,22 +194,22 @@ impl Cluster {
         }
     }
 
-    fn check_produce(&self, wish: &Produce) -> Result<(), Refusal> {
-        self.check_partition(wish.partition)?;
-        if wish.count == 0 || BATCH_RECORDS_MAX < wish.count {
+    fn check_produce(&self, write: &Produce) -> Result<(), Refusal> {
+        self.check_partition(write.partition)?;
+        if write.count == 0 || BATCH_RECORDS_MAX < write.count {
             return Err(Refusal::BadCount(BATCH_RECORDS_MAX));
         }
-        if RECORDS_MAX < self.ledger.written_count() + self.traffic().buffered() + wish.count {
+        if RECORDS_MAX < self.ledger.written_count() + self.traffic().buffered() + write.count {
             return Err(Refusal::Full);
         }
-        if let Some(name) = &wish.transaction {
-            self.check_transaction(name, wish.acks)?;
+        if let Some(name) = &write.transaction {
+            self.check_transaction(name, write.acks)?;
         }
-        if let Some(at) = wish.at.filter(|at| self.broker(*at).is_none()) {
+        if let Some(at) = write.at.filter(|at| self.broker(*at).is_none()) {
             return Err(Refusal::NoSuchBroker(at));
         }
-        if self.ledger.by_name(&wish.name).is_some() || self.publisher().holds(&wish.name) {
-            return Err(Refusal::NameTaken(wish.name.clone()));
+        if self.ledger.by_name(&write.name).is_some() || self.publisher().holds(&write.name) {
+            return Err(Refusal::NameTaken(write.name.clone()));
         }
         Ok(())
     }

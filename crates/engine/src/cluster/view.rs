@@ -32,11 +32,11 @@ impl Cluster {
     #[must_use]
     #[inline]
     pub fn now(&self) -> Millis {
-        self.now + self.ledger.clock.0.skipped()
+        self.now + self.ledger.clock.skipped()
     }
 
     pub(crate) fn run_time(&self) -> RunTime {
-        self.ledger.clock.0.present(self.now)
+        self.ledger.clock.present(self.now)
     }
 
     /// The time on the nodes' clock, which stands still while time is skipped.
@@ -62,7 +62,7 @@ impl Cluster {
     /// Its generation, or the one that spans its release. The rules of a release can differ from that one's.
     #[must_use]
     pub fn generation(&self) -> Generation {
-        self.config.generation
+        self.config.kafka.generation()
     }
 
     /// The version whose rules are in force.
@@ -264,7 +264,7 @@ impl Cluster {
         self.agenda
             .next_at()
             .filter(|_| self.metadata_loss().is_none())
-            .map(|at| at + self.ledger.clock.0.skipped())
+            .map(|at| at + self.ledger.clock.skipped())
     }
 
     /// Whether the producer waits for nothing.
@@ -282,7 +282,7 @@ impl Cluster {
     /// The steady traffic.
     #[must_use]
     pub fn traffic(&self) -> &TrafficState {
-        &self.producer.traffic.0
+        &self.producer.traffic
     }
 
     /// Whether steady traffic is running.

@@ -1,4 +1,4 @@
-//! What became of brokers' processes, of links between nodes, and of settings.
+//! What became of brokers' processes, of links between nodes, of settings and of feature levels.
 
 use highwater_protocol::BrokerId;
 
@@ -167,6 +167,34 @@ macro_rules! brokers {
         because: past.asked(),
     }
 
+/// The controllers have committed new feature levels, and the cluster now has the rules of this version.
+#[doc(hidden)]
+Finalized { kafka as "level": highwater_protocol::KafkaVersion } => {
+    name: "finalized",
+    category: Category::Configuration,
+    weight: Landmark,
+    rule: Rule::Features,
+    because: past.asked(),
+}
+/// Enabling ELR has replaced the brokers' `min.insync.replicas` with the active controller's lower value.
+#[doc(hidden)]
+InheritedMinIsrLowered { from: u8, to: u8 } => {
+    name: "inherited-min-isr-lowered",
+    category: Category::Configuration,
+    weight: Landmark,
+    rule: Rule::Elr,
+    because: past.caused(),
+}
+/// The cluster-wide `min.insync.replicas` was set.
+#[doc(hidden)]
+ClusterMinIsrSet { value: u8 } => {
+    name: "cluster-config-set",
+    setting: "min.insync.replicas",
+    category: Category::Configuration,
+    weight: Meaningful,
+    rule: Rule::MinIsr,
+    because: past.asked(),
+}
     } } };
 }
 

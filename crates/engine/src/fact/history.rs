@@ -25,7 +25,7 @@ pub trait Snapshot {
     /// The version whose rules are in force.
     #[doc(hidden)]
     fn kafka(&self) -> KafkaVersion {
-        self.config().generation.into()
+        self.config().kafka
     }
 
     /// The version that the run started with.

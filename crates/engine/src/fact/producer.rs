@@ -1,4 +1,4 @@
-//! The producer's process and settings, and its requests to the transaction coordinator.
+//! The producer's process and settings, its requests to the transaction coordinator, and what slows it down or blocks it.
 
 macro_rules! producer {
     ($next:ident $($rest:ident)*; $($before:tt)*) => { $next! { $($rest)*; $($before)* { past;
@@ -53,5 +53,70 @@ macro_rules! producer {
         because: past.asked(),
     }
 
+/// A member of the ISR holds the producers below the offered rate. Both rates are in bytes per second.
+#[doc(hidden)]
+ProducersSlowed { partition: PartitionId, broker: BrokerId, rate: u64, offered: u64 } => {
+    name: "producers-slowed",
+    category: Category::Protocol,
+    weight: Meaningful,
+    rule: Rule::Nobodys,
+    because: past.caused(),
+}
+/// The buffers of slowed producers are empty again.
+#[doc(hidden)]
+ProducersCaughtUp { partition: PartitionId } => {
+    name: "producers-caught-up",
+    category: Category::Protocol,
+    weight: Meaningful,
+    rule: Rule::Nobodys,
+    because: past.caused(),
+}
+/// Writes that no broker acknowledges have filled `buffer.memory`, which has so many bytes in all producers.
+#[doc(hidden)]
+BufferFull { memory: u64 } => {
+    name: "buffer-full",
+    setting: "buffer.memory",
+    category: Category::Protocol,
+    weight: Meaningful,
+    rule: Rule::Nobodys,
+    because: past.caused(),
+}
+/// The producer has no metadata, and reaches no broker.
+#[doc(hidden)]
+SendAwaitsMetadata => {
+    name: "send-awaits-metadata",
+    category: Category::Protocol,
+    weight: Meaningful,
+    rule: Rule::Nobodys,
+    because: past.caused(),
+}
+/// A call has been blocked for this time, and its write has failed.
+#[doc(hidden)]
+SendTimedOut { time: Millis } => {
+    name: "send-timed-out",
+    setting: "max.block.ms",
+    category: Category::Protocol,
+    weight: Meaningful,
+    rule: Rule::Nobodys,
+    because: past.caused(),
+}
+/// Calls no longer block.
+#[doc(hidden)]
+SendResumed => {
+    name: "send-resumed",
+    category: Category::Protocol,
+    weight: Meaningful,
+    rule: Rule::Nobodys,
+    because: past.caused(),
+}
+/// The network or the disk of a leader holds the producers below the offered rate. Both rates are in bytes per second.
+#[doc(hidden)]
+LeaderSaturated { partition: PartitionId, broker: BrokerId, rate: u64, offered: u64 } => {
+    name: "leader-saturated",
+    category: Category::Protocol,
+    weight: Meaningful,
+    rule: Rule::Nobodys,
+    because: past.caused(),
+}
     } } };
 }

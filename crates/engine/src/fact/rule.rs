@@ -38,7 +38,7 @@ macro_rules! rules {
         #[derive(Clone, Copy, PartialEq, Eq, Debug)]
         #[expect(missing_docs, reason = "what a rule is, its source says")]
         pub enum Rule {
-            /// None of Kafka's: somebody's wish, an accident, or a message that only says what others decided.
+            /// None of Kafka's: somebody's command, an accident, or a message that only says what others decided.
             Nobodys,
             $($name,)*
         }

@@ -11,19 +11,19 @@ impl Ledger {
     /// Notes that a replica is about to delete the records at these offsets on purpose.
     pub(crate) fn note_deleted(&mut self, log: &ReplicaLog, offsets: impl Iterator<Item = Offset>) {
         let records = offsets.filter_map(|offset| Some((log.entry(offset)?.record, offset)));
-        self.deleted_records.0.extend(records);
+        self.deleted_records.extend(records);
     }
 
     /// Whether retention, compaction or an operator deleted a record at this offset. Such a record can't be lost afterwards,
     /// but a duplicate of it at another offset can.
     pub(crate) fn was_deleted(&self, record: RecordId, offset: Offset) -> bool {
-        self.deleted_records.0.contains(&(record, offset))
+        self.deleted_records.contains(&(record, offset))
     }
 
     /// How many of these offsets held a record that was deleted on purpose. Where leaders have reused an offset, the
     /// record of the latest one counts.
     pub(crate) fn count_deleted(&self, partition: PartitionId, offsets: Range<Offset>) -> u32 {
-        if offsets.is_empty() || self.deleted_records.0.is_empty() {
+        if offsets.is_empty() || self.deleted_records.is_empty() {
             return 0;
         }
         let mut latest = vec![None; (offsets.end.0 - offsets.start.0) as usize];

@@ -17,10 +17,10 @@ impl Ledger {
     #[inline]
     #[must_use]
     pub fn is_external(&self, batch: BatchId) -> bool {
-        self.external.0.batches.contains_key(&batch)
+        self.external.batches.contains_key(&batch)
     }
 
     pub(crate) fn mark_external(&mut self, batch: BatchId) {
-        self.external.0.batches.insert(batch, ());
+        self.external.batches.insert(batch, ());
     }
 }

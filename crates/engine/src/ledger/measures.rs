@@ -23,15 +23,15 @@ impl Ledger {
     pub(crate) fn note_traffic(&mut self, plan: TrafficPlan) {
         let records = TrafficUnit::Records(plan.record_bytes());
         // Preloaded data has a size in bytes.
-        let is_first = self.traffic_unit.0 == TrafficUnit::None && !self.has_sizes();
-        let is_same = plan.bytes.is_none() && (is_first || self.traffic_unit.0 == records);
-        self.traffic_unit.0 = if is_same { records } else { TrafficUnit::Bytes };
+        let is_first = self.traffic_unit == TrafficUnit::None && !self.has_sizes();
+        let is_same = plan.bytes.is_none() && (is_first || self.traffic_unit == records);
+        self.traffic_unit = if is_same { records } else { TrafficUnit::Bytes };
     }
 
     /// The size of a record, if all traffic was given in such records. Amounts are then reported in records.
     #[must_use]
     pub fn record_unit(&self) -> Option<u64> {
-        match self.traffic_unit.0 {
+        match self.traffic_unit {
             TrafficUnit::Records(size) => Some(size),
             TrafficUnit::None | TrafficUnit::Bytes => None,
         }
@@ -41,13 +41,13 @@ impl Ledger {
     #[inline]
     #[must_use]
     pub fn has_sizes(&self) -> bool {
-        !self.sizes.0.is_empty()
+        !self.sizes.is_empty()
     }
 
     /// The bytes that a record stands for; 0 if it has no size.
     #[must_use]
     pub fn size_of(&self, record: RecordId) -> u64 {
-        self.sizes.0.of(record)
+        self.sizes.of(record)
     }
 
     /// How many of Kafka's records so many bytes of a record are, in thousandths. A record without a size is one.
@@ -55,7 +55,7 @@ impl Ledger {
         if self.size_of(record) == 0 {
             return 1_000;
         }
-        scaled(bytes, 1_000, self.sizes.0.record_bytes(Some(record)))
+        scaled(bytes, 1_000, self.sizes.record_bytes(Some(record)))
     }
 
     /// The bytes that the records of a batch stand for.
@@ -67,19 +67,19 @@ impl Ledger {
     /// How many records a run would have had in place of this one if it had skipped no time.
     #[must_use]
     pub fn records_in(&self, record: RecordId) -> u32 {
-        self.sizes.0.records_in(record)
+        self.sizes.records_in(record)
     }
 
     /// How long the load that wrote a record took for so many of its bytes; 0 for a preload.
     #[must_use]
     pub fn time_to_write(&self, record: RecordId, bytes: u64) -> Millis {
-        self.sizes.0.time_to_write(record, bytes)
+        self.sizes.time_to_write(record, bytes)
     }
 
     /// The bytes of a record that retention has not deleted.
     #[must_use]
     pub fn retained_size(&self, record: RecordId) -> u64 {
-        self.sizes.0.retained(record)
+        self.sizes.retained(record)
     }
 
     /// The times of the run between which an acknowledged record was written, without the part that retention has deleted.
@@ -88,7 +88,7 @@ impl Ledger {
         let batch = self.batch(self.batch_of(record)?.0);
         let ProduceOutcome::Acked(acked_at) = batch.outcome else { return None };
         let written_at = self.run_time(batch.appended_at().unwrap_or(acked_at));
-        let period = self.sizes.0.retained_period(record);
+        let period = self.sizes.retained_period(record);
         Some(
             period.map_or((written_at, written_at), |(first, last)| {
                 (first.elapsed(), last.elapsed())
@@ -99,7 +99,7 @@ impl Ledger {
     /// A time of a node, a message or a batch as a time of the run, which includes what was skipped before it.
     #[must_use]
     pub fn run_time(&self, at: Millis) -> Millis {
-        self.clock.0.run_time(at).elapsed()
+        self.clock.run_time(at).elapsed()
     }
 
     /// For each acknowledged record of the producer, oldest first: when the application sent it, and how long it waited for
@@ -116,7 +116,7 @@ impl Ledger {
 
     /// The same waits, each with the bytes that waited so long.
     pub fn ack_latencies_with_sizes(&self) -> impl Iterator<Item = (Millis, u64)> {
-        self.acked_records().map(|(record, _, latency)| (latency, self.sizes.0.weight(record)))
+        self.acked_records().map(|(record, _, latency)| (latency, self.sizes.weight(record)))
     }
 
     pub(crate) fn ack_latencies_of(
@@ -130,7 +130,7 @@ impl Ledger {
 
     /// Each acknowledged record, with its send time on the nodes' clock and its wait for the ack.
     pub fn acked_records(&self) -> impl DoubleEndedIterator<Item = (RecordId, Millis, Millis)> {
-        let acked = self.send_times.0.iter().filter_map(|(id, times)| {
+        let acked = self.send_times.iter().filter_map(|(id, times)| {
             let batch = self.batch(*id);
             let ProduceOutcome::Acked(at) = batch.outcome else { return None };
             Some((batch, *times, at))

@@ -11,26 +11,26 @@ use crate::wait_log::{Subscriber, WaitLog};
 impl Ledger {
     /// Records wait for this subscriber from now on. A consumer that replaces another one continues its log.
     pub(crate) fn subscribe(&mut self, subscriber: Subscriber, now: Millis) {
-        self.wait_log_mut(subscriber).created_at = (now, self.clock.0.present(now));
+        self.wait_log_mut(subscriber).created_at = (now, self.clock.present(now));
     }
 
     /// The subscriber of a group's member, or the consumer that has no group.
     pub(crate) fn subscriber(&self, member: Option<u8>) -> Subscriber {
-        member.map_or(Subscriber::Consumer, |id| Subscriber::Group(self.outside.0.group_of(id)))
+        member.map_or(Subscriber::Consumer, |id| Subscriber::Group(self.outside.group_of(id)))
     }
 
     pub(crate) fn wait_log_mut(&mut self, subscriber: Subscriber) -> &mut WaitLog {
-        self.waits.0.get_or_insert_with(subscriber, WaitLog::default)
+        self.waits.get_or_insert_with(subscriber, WaitLog::default)
     }
 
     /// The nodes' time at which the application first passed a record to `send`; 0 for a preloaded record.
     #[doc(hidden)]
     #[must_use]
     pub fn sent_at(&self, record: RecordId) -> Millis {
-        if let Some(time) = self.first_send_times.0.get(&record) {
+        if let Some(time) = self.first_send_times.get(&record) {
             *time
         } else if let Some((id, index)) = self.batch_of(record)
-            && let Some(times) = self.send_times.0.get(&id)
+            && let Some(times) = self.send_times.get(&id)
         {
             send_time(self.batch(id), *times, index)
         } else {
@@ -54,7 +54,7 @@ impl Ledger {
         before: ReadBefore,
         now: Millis,
     ) -> Millis {
-        let Some(log) = self.waits.0.get(&subscriber) else { return 0 };
+        let Some(log) = self.waits.get(&subscriber) else { return 0 };
         let since = self.sent_at(record).max(log.created_at.0);
         let played = now.saturating_sub(since);
         let Some(&skipped_at) = log.stalled_skips.get(&partition).filter(|skip| since <= **skip)
@@ -67,11 +67,11 @@ impl Ledger {
             && (subscriber != Subscriber::Consumer
                 || before.bytes > 0
                 || self.committed_at(record).is_none_or(|commit| skipped_at < commit));
-        let written_at = match self.sizes.0.time_of(record, before.bytes) {
+        let written_at = match self.sizes.time_of(record, before.bytes) {
             Some(next_byte) if is_dated => next_byte,
-            _ => self.clock.0.run_time(since),
+            _ => self.clock.run_time(since),
         };
-        let wait = (self.clock.0.present(now) - before.ago).since(written_at.max(log.created_at.1));
+        let wait = (self.clock.present(now) - before.ago).since(written_at.max(log.created_at.1));
         if before.bytes > 0 { wait.max(before.longest_wait) } else { played.max(wait) }
     }
 }

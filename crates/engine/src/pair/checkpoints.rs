@@ -76,7 +76,7 @@ impl PairTurn<'_> {
     fn sync_group_offset(&mut self, index: usize) -> Option<()> {
         let task @ Task { partition, .. } = &self.maker.tasks[index];
         let (offset, offsets) =
-            (self.view().next_group_sync(task)?, self.target.config.group.0?.offsets);
+            (self.view().next_group_sync(task)?, self.target.config.group?.offsets);
         let coordinator = self.view().target_leader(offsets)?;
         let commit = OffsetCommit { partition: *partition, offset, by: 1 };
         let batch = self.target.ledger.open_commit(
@@ -91,7 +91,7 @@ impl PairTurn<'_> {
 
     pub(super) fn finish_group_sync(&mut self, batch: BatchId, append: Option<Append>) {
         let ledger = &mut self.target.ledger;
-        match ledger.outside.0.commits.get(&batch).filter(|_| append.is_some()) {
+        match ledger.outside.commits.get(&batch).filter(|_| append.is_some()) {
             Some(&OffsetCommit { partition, offset, .. }) => {
                 ledger.acknowledge(batch, append, self.target.now);
                 self.announce(Fact::GroupOffsetSynced { partition, offset });
@@ -125,7 +125,7 @@ impl Pair<'_> {
     /// The checkpoint that a task would emit now.
     pub(super) fn next_checkpoint(self, task: &Task) -> Option<OffsetPair> {
         self.source
-            .serving_leader(self.source.config.group.0?.offsets)
+            .serving_leader(self.source.config.group?.offsets)
             .filter(|_| self.reaches(Site::Source))?;
         let new = task.syncs.translate(self.source.committed(task.partition)?)?;
         new.replaces(task.checkpoint).then_some(new)
@@ -134,7 +134,7 @@ impl Pair<'_> {
     /// The offset that a task would commit for the group in the target now.
     pub(super) fn next_group_sync(self, task: &Task) -> Option<Offset> {
         let checkpoint = task.checkpoint.filter(|_| self.config().settings.syncs_group_offsets)?;
-        self.target_leader(self.target.config.group.0?.offsets)?;
+        self.target_leader(self.target.config.group?.offsets)?;
         let has_members = !self.target.group().members.is_empty();
         checkpoint
             .is_to_commit(self.target.committed(task.partition), has_members)

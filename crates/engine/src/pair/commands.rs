@@ -125,7 +125,7 @@ impl Pair<'_> {
             .controllers
             .voters()
             .iter()
-            .filter(|id| cluster.deployment().broker_of(&cluster.config, *id).is_none());
+            .filter(|id| cluster.config().broker_of(*id).is_none());
         let controllers = dedicated.map(|id| {
             stop.map_or(Command::StartController(id), |how| Command::StopController(id, how))
         });
@@ -222,7 +222,7 @@ impl PairTurn<'_> {
         let commands = self.client_commands();
         self.target.producer.start(self.target.controller.controller.image());
         self.target.producer.configure_like(&self.source.producer);
-        for (new, old) in self.target.group.0.members.iter_mut().zip(self.source.members()) {
+        for (new, old) in self.target.group.members.iter_mut().zip(self.source.members()) {
             (new.application, new.slow) = (old.application, old.slow);
         }
         for (record, copy) in &self.maker.first_copies.clone() {
@@ -237,11 +237,11 @@ impl PairTurn<'_> {
                 .filter(|it| it.partition == partition)
                 .map(|it| it.count)
                 .sum();
-            let began = self.source.ledger.outside.0.groups[0]
+            let began = self.source.ledger.outside.groups[0]
                 .began
                 .get(&partition)
                 .map_or(preloaded, |it| it.0.min(preloaded));
-            self.target.ledger.outside.0.groups[0].note_beginning(partition, Offset(began));
+            self.target.ledger.outside.groups[0].note_beginning(partition, Offset(began));
         }
         self.maker.has_failed_over = true;
         let counts = self.view().counts();
@@ -257,7 +257,7 @@ impl PairTurn<'_> {
         let mut members: Vec<u8> =
             self.source.members().iter().filter(|it| it.is_up).map(|it| it.id.consumer).collect();
         if members.is_empty() {
-            members.extend(1..=self.source.config.group.0.map_or(0, |it| it.consumers.max(1)));
+            members.extend(1..=self.source.config.group.map_or(0, |it| it.consumers.max(1)));
         }
         let plans = self.source.traffic().running_sources().map(|source| source.plan);
         let crash =
@@ -272,15 +272,14 @@ impl PairTurn<'_> {
 
     /// The application's own store survives the failover, so a copy counts as processed if its record was.
     pub(super) fn carry_result(&mut self, record: RecordId, copy: RecordId) {
-        self.target.ledger.first_send_times.0.insert(copy, self.source.ledger.sent_at(record));
+        self.target.ledger.first_send_times.insert(copy, self.source.ledger.sent_at(record));
         let Some((old, new)) = self
             .source
             .ledger
             .outside
-            .0
             .groups
             .first()
-            .zip(self.target.ledger.outside.0.groups.first_mut())
+            .zip(self.target.ledger.outside.groups.first_mut())
         else {
             return;
         };

@@ -91,18 +91,14 @@ impl Pair<'_> {
     }
 
     fn unread_bytes(self, task: &Task, log: &ReplicaLog) -> u64 {
-        self.source
-            .ledger
-            .sizes
-            .0
-            .sum(log.range(self.position_in(task, log).0, log.high_watermark()))
+        self.source.ledger.sizes.sum(log.range(self.position_in(task, log).0, log.high_watermark()))
     }
 
     /// `None` unless the task has bytes to copy, and can copy them.
     fn flow(self, task: &Task) -> Option<Flow> {
         let leader =
             self.source_leader(task).filter(|_| self.state_of(task) == MirrorState::Copying)?;
-        let (storage, log) = (&self.source.hosts.storage.0, &leader.log);
+        let (storage, log) = (&self.source.hosts.storage, &leader.log);
         let is_held = self.source.holds_records(task.partition);
         let write_rate = if is_held { 0 } else { storage.growth(leader.broker, task.partition) };
 
@@ -160,7 +156,7 @@ impl PairTurn<'_> {
             self.wait_for_target();
         }
         let pair = self.view();
-        self.target.hosts.storage.0.inflows =
+        self.target.hosts.storage.inflows =
             pair.maker.tasks.iter().filter_map(|task| pair.inflow(task)).collect();
         self.maker.rates_due = self.source.now + UPDATE_INTERVAL;
     }

@@ -22,7 +22,7 @@ impl<'a> Pair<'a> {
     /// The leader, if it can serve the task's next read.
     pub(super) fn source_leader(self, task: &Task) -> Option<&'a Replica> {
         let leader = self.source.serving_leader(task.partition)?;
-        (!self.source.hosts.remote.0.withholds(&leader.log, self.position_in(task, &leader.log).0))
+        (!self.source.hosts.remote.withholds(&leader.log, self.position_in(task, &leader.log).0))
             .then_some(leader)
     }
 
@@ -63,7 +63,7 @@ impl<'a> Pair<'a> {
             entries = &entries[..entries.len().min(unfinished.0.saturating_sub(from.0) as usize)];
         }
         if let Some(size) = self.response_size(task) {
-            let count = ledger.sizes.0.count_within(entries.iter(), size).max(1);
+            let count = ledger.sizes.count_within(entries.iter(), size).max(1);
             entries = &entries[..entries.len().min(count as usize)];
         }
         if self.config().bandwidth.is_some() {

@@ -216,7 +216,7 @@ impl Pair<'_> {
             fate if fate.is_missing() => size,
             _ => match self.maker.first_copies.get(&mirrored.record) {
                 Some(copy) => self.maker.shortened.get(copy).copied().unwrap_or(0),
-                None => self.source.ledger.sizes.0.deleted(mirrored.record),
+                None => self.source.ledger.sizes.deleted(mirrored.record),
             },
         }
     }
@@ -228,8 +228,8 @@ impl Pair<'_> {
             .maker
             .first_copies
             .get(&record)
-            .map_or(0, |it| self.target.ledger.outside.0.times_done(*it));
-        copy.max(self.source.ledger.outside.0.times_done(record))
+            .map_or(0, |it| self.target.ledger.outside.times_done(*it));
+        copy.max(self.source.ledger.outside.times_done(record))
     }
 
     /// The target's records that the group has processed on neither cluster, each with whether it has passed all their copies.
@@ -242,7 +242,7 @@ impl Pair<'_> {
         let of_partition = |id| {
             let has_skipped = group.has_skipped(id);
             group.undone(id).map(move |(offset, record)| {
-                (self.target.ledger.outside.0.event_of(record), has_skipped(offset, record))
+                (self.target.ledger.outside.event_of(record), has_skipped(offset, record))
             })
         };
         group.partitions().flat_map(of_partition).insert_all()
@@ -274,7 +274,7 @@ impl Pair<'_> {
                 .map(|(record, _)| target.ledger.records_in(*record))
                 .sum(),
             repeated: count(&|it| self.times_done(it.record) > 1)
-                + own.filter(|it| target.ledger.outside.0.times_done(*it) > 1).count() as u32,
+                + own.filter(|it| target.ledger.outside.times_done(*it) > 1).count() as u32,
         }
     }
 }

@@ -43,7 +43,7 @@ struct Plan {
 impl Pair<'_> {
     /// As [`crate::Cluster::steady_time`].
     pub(super) fn steady_time(self, next_at: Millis, until: Millis) -> Option<Millis> {
-        let skipped = self.source.ledger.clock.0.skipped();
+        let skipped = self.source.ledger.clock.skipped();
         let [limit, _] = [
             self.source.skip_limit(next_at - skipped, until)?,
             self.target.skip_limit(next_at - skipped, until)?,
@@ -160,7 +160,7 @@ impl Pair<'_> {
             let is_typical = typical.start <= at
                 && self.source.is_plain_traffic(original)
                 && self.target.is_plain_traffic(record)
-                && !ledger.outside.0.copies.keys().any(|duplicate| record < *duplicate);
+                && !ledger.outside.copies.keys().any(|duplicate| record < *duplicate);
             let (rate, place) = (task.transfer?.1.rate, Some((self.target_leader(partition)?, at)));
             let writes =
                 SkippedWrites { partition, rate, record, place, newest: record, later: Vec::new() };
@@ -215,7 +215,7 @@ impl Pair<'_> {
         let backlog = records
             .iter()
             .skip(fetched)
-            .map(|record| self.source.ledger.sizes.0.added(*record))
+            .map(|record| self.source.ledger.sizes.added(*record))
             .sum();
         let refill =
             if written.is_some_and(|offset| offset < boundary) { flow.write_rate } else { 0 };
@@ -286,13 +286,13 @@ impl PairTurn<'_> {
         if copy.pace != Pace::Behind {
             return self.target.add_writes(&copy.writes, left, time);
         }
-        let sizes = &mut self.source.ledger.sizes.0;
+        let sizes = &mut self.source.ledger.sizes;
         for (index, unread) in copy.records.iter().enumerate().skip(copy.fetched) {
             let bytes @ 1.. = sizes.added(*unread).min(left) else { continue };
             let period = sizes.take_first(*unread, bytes);
             sizes.extend(copy.records[0], bytes, period, &copy.records[1..index]);
             self.target.add_writes(&copy.writes, bytes, period);
-            if let Some(uploaded) = self.source.hosts.remote.0.partial.get_mut(unread) {
+            if let Some(uploaded) = self.source.hosts.remote.partial.get_mut(unread) {
                 *uploaded = uploaded.saturating_sub(bytes);
             }
             left -= bytes;
@@ -301,7 +301,7 @@ impl PairTurn<'_> {
 
     /// Counts as copied what an overtaken task has read of the bytes that the source has deleted meanwhile.
     fn credit_deleted(&mut self, copy: &SkippedCopy, time: Millis) {
-        let (sizes, mut left) = (&mut self.source.ledger.sizes.0, copy.writes.bytes_in(time));
+        let (sizes, mut left) = (&mut self.source.ledger.sizes, copy.writes.bytes_in(time));
         for &unread in copy.records.iter().skip(copy.fetched) {
             let bytes @ 1.. = sizes.added(unread).min(sizes.deleted(unread)).min(left) else {
                 continue;
@@ -316,7 +316,7 @@ impl PairTurn<'_> {
         let (pair, task) = (self.view(), &self.maker.tasks[index]);
         let (partition, most) = (task.partition, pair.response_size(task)?);
         let log = &pair.source_leader(task)?.log;
-        let (offset, sizes) = (pair.position_in(task, log).0, &self.source.ledger.sizes.0);
+        let (offset, sizes) = (pair.position_in(task, log).0, &self.source.ledger.sizes);
         let [first, later @ ..] =
             log.range(offset, self.source.next_read_boundary(partition, offset))
         else {
@@ -327,13 +327,13 @@ impl PairTurn<'_> {
         let distance = later.iter().position(|entry| self.source.is_plain_traffic(entry.record))?;
         let next = later[distance].record;
         if excess > 0 && !self.maker.first_copies.contains_key(&record) {
-            self.source.ledger.sizes.0.move_to_next(record, next, excess);
+            self.source.ledger.sizes.move_to_next(record, next, excess);
             let end = offset.plus(distance as u32 + 2);
             for replica in
                 self.source.brokers.iter_mut().filter_map(|broker| broker.replica_mut(partition))
             {
                 if (offset.next()..end).contains(&replica.log.end()) {
-                    let bytes = self.source.hosts.storage.0.log_mut(replica.broker, partition);
+                    let bytes = self.source.hosts.storage.log_mut(replica.broker, partition);
                     (bytes.received, bytes.next) = (bytes.received + excess as i64, Some(next));
                 }
                 // Those bytes were written back long ago.

@@ -48,7 +48,7 @@ impl PairTurn<'_> {
             + entries.len() as u32
             > RECORDS_MAX
         {
-            self.source.producer.traffic.0.is_full = true;
+            self.source.producer.traffic.is_full = true;
             return;
         }
         for run in
@@ -88,19 +88,19 @@ impl PairTurn<'_> {
         let first = target.batch(batch).first;
         target.mark_external(batch);
         if let Some(key) = source.key_of(entries[0].record) {
-            target.keys.0.insert(batch, key.clone());
+            target.keys.insert(batch, key.clone());
         }
         if source.size_of(entries[0].record) > 0 {
-            target.sizes.0.push_copy(first, &source.sizes.0, entries[0].record);
+            target.sizes.push_copy(first, &source.sizes, entries[0].record);
         }
-        if let deleted @ 1.. = source.sizes.0.deleted(entries[0].record) {
+        if let deleted @ 1.. = source.sizes.deleted(entries[0].record) {
             self.maker.shortened.insert(first, deleted);
         }
         for (entry, copy) in entries.iter().zip((first.0..).map(RecordId)) {
             self.maker.origins.insert(copy, entry.record);
             let earlier = *self.maker.first_copies.get_or_insert_with(entry.record, || copy);
             if earlier != copy {
-                self.target.ledger.outside.0.copies.insert(copy, earlier);
+                self.target.ledger.outside.copies.insert(copy, earlier);
             } else if self.maker.has_failed_over {
                 self.carry_result(entry.record, copy);
             }
@@ -151,12 +151,11 @@ impl PairTurn<'_> {
 
     /// Returns whether there were any.
     pub(super) fn take_responses(&mut self) -> bool {
-        if self.target.ledger.external.0.responses.is_empty() {
+        if self.target.ledger.external.responses.is_empty() {
             return false;
         }
-        for (batch, attempt, append) in std::mem::take(&mut self.target.ledger.external.0.responses)
-        {
-            if self.target.ledger.outside.0.commits.contains_key(&batch) {
+        for (batch, attempt, append) in std::mem::take(&mut self.target.ledger.external.responses) {
+            if self.target.ledger.outside.commits.contains_key(&batch) {
                 self.finish_group_sync(batch, append);
             } else if self.maker.process != Process::Down
                 && !self.maker.is_cut[Site::Target as usize]

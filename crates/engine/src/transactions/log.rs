@@ -7,7 +7,7 @@ use highwater_protocol::{BrokerId, ErrorCode, KafkaVersion, PartitionId, Produce
 
 use super::{Transaction, TransactionEnd};
 use crate::ids::{BatchId, TransactionId};
-use crate::table::{Rare, SmallMap, SmallSet};
+use crate::table::{SmallMap, SmallSet};
 
 /// What made the coordinator end a transaction.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
@@ -40,7 +40,7 @@ pub(crate) struct TransactionEntry {
     /// Whether the producer has been restarted since, and so has another epoch.
     pub(crate) is_superseded: bool,
     /// Whether the transaction ended without an epoch bump, before an upgrade was finalized.
-    pub(crate) has_kept_epoch: Rare<bool>,
+    pub(crate) has_kept_epoch: bool,
     /// The error of the first failed batch, after which the producer can only abort. Source: `maybeTransitionToErrorState`.
     pub(crate) abortable_error: Option<ErrorCode>,
     pub(crate) unacked_markers: usize,
@@ -135,7 +135,7 @@ impl TransactionLog {
             requested: None,
             ended_by: None,
             has_delayed_request: false,
-            has_kept_epoch: Rare(false),
+            has_kept_epoch: false,
             is_superseded: false,
             abortable_error: None,
             unacked_markers: 0,

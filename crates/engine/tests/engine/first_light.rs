@@ -4,7 +4,7 @@ use std::rc::Rc;
 
 use highwater_engine::broker::Process;
 use highwater_engine::command::{Command, Produce, Stop};
-use highwater_engine::config::{ClusterConfig, PartitionId, Preload, Timings, TopicConfig};
+use highwater_engine::config::{ClusterConfig, PartitionId, Preload, TopicConfig};
 use highwater_engine::verdict::Verdict;
 use highwater_engine::{Cluster, Event};
 use highwater_protocol::control::UncleanElection;
@@ -16,7 +16,7 @@ const P: PartitionId = PartitionId(0);
 
 fn cluster(generation: Generation) -> Cluster {
     Cluster::start(ClusterConfig {
-        generation,
+        kafka: generation.into(),
         brokers: vec![A, B],
         topics: vec![TopicConfig {
             name: "orders".into(),
@@ -32,11 +32,9 @@ fn cluster(generation: Generation) -> Cluster {
             count: 1,
             epoch: LeaderEpoch(0),
         }],
-        timings: Timings::defaults(),
         fetch_records_max: 1000,
         placement_seed: 17,
-        controllers: Default::default(),
-        group: Default::default(),
+        ..ClusterConfig::default()
     })
     .expect("a valid configuration")
 }

@@ -1,11 +1,10 @@
 //! A consumer group at work: who reads, what is done outside, and what happens to it when somebody dies in between.
 
 use highwater_engine::command::{Produce, RecordKey};
-use highwater_engine::config::{Controllers, Timings, TopicConfig};
+use highwater_engine::config::TopicConfig;
 use highwater_engine::consumer::LogEdge;
 use highwater_engine::event::{Event, Fact};
 use highwater_engine::group::{CommitTime, GroupConfig};
-use highwater_engine::table::Rare;
 use highwater_engine::verdict::Verdict;
 use highwater_engine::{Cluster, ClusterConfig, Command, PartitionId, Stop};
 use highwater_protocol::group::{GroupProtocol, MemberGone};
@@ -33,15 +32,11 @@ fn start(partitions: u16, set: impl FnOnce(&mut GroupConfig)) -> Run {
     (group.each, group.reset) = (1_000, LogEdge::Earliest);
     set(&mut group);
     let cluster = Cluster::start(ClusterConfig {
-        generation: Generation::Elr,
+        kafka: Generation::Elr.into(),
         brokers: [0, 1, 2].map(BrokerId).into(),
         topics: vec![topic("orders", partitions), topic("__consumer_offsets", 1)],
-        preloads: Vec::new(),
-        timings: Timings::defaults(),
-        fetch_records_max: 1_000,
-        placement_seed: 0,
-        controllers: Controllers::One,
-        group: Rare(Some(group)),
+        group: Some(group),
+        ..ClusterConfig::default()
     });
     Run { cluster: cluster.expect("its parts fit together"), events: Vec::new() }
 }
@@ -71,7 +66,7 @@ impl Run {
 
     fn times(&self) -> Vec<u32> {
         let log = &self.cluster.acting_leader(ORDERS).expect("somebody leads").log;
-        let times = |record| self.cluster.ledger().outside.0.times_done(record);
+        let times = |record| self.cluster.ledger().outside.times_done(record);
         log.entries().iter().map(|entry| times(entry.record)).collect()
     }
 
@@ -186,8 +181,8 @@ fn a_key_that_is_done_out_of_order_breaks_a_promise() {
             (group.consumers, group.workers, group.first) = (1, 2, Some(5_000));
         });
         let key = key.map(|key| RecordKey { name: key.into(), is_tombstone: false });
-        let wish = Produce { count: 2, key, ..Produce::new("m", ORDERS) };
-        run.does(Command::Produce(wish)).wait(20_000);
+        let write = Produce { count: 2, key, ..Produce::new("m", ORDERS) };
+        run.does(Command::Produce(write)).wait(20_000);
         assert_eq!(run.times(), [1, 1]);
         let verdicts = run.cluster.verdicts().iter().map(|(_, verdict)| verdict.clone());
         verdicts.collect::<Vec<_>>()
@@ -204,8 +199,8 @@ fn new_partitions_are_found_every_five_minutes() {
     let mut topics = grown.topics.clone();
     // Room for two more partitions of the first topic.
     topics[0].assignments.extend([Default::default(), Default::default()]);
-    let group = grown.group.0.map(|group| GroupConfig { offsets: PartitionId(3), ..group });
-    let config = ClusterConfig { topics, group: Rare(group), ..grown };
+    let group = grown.group.map(|group| GroupConfig { offsets: PartitionId(3), ..group });
+    let config = ClusterConfig { topics, group, ..grown };
     run.cluster = Cluster::start(config).expect("its parts fit together");
     run.wait(1_000).does(Command::Grow(ORDERS, 3)).wait(298_000);
     assert_eq!(run.cluster.group().generation, 1);
@@ -219,7 +214,7 @@ fn new_partitions_are_found_every_five_minutes() {
 fn nobody_waits_for_somebody_slow() {
     for (protocol, reader) in [(GroupProtocol::Classic, None), (GroupProtocol::Consumer, Some(3))] {
         let mut run = start(4, |group| {
-            (group.consumers, group.protocol) = (2, Rare(protocol));
+            (group.consumers, group.protocol) = (2, protocol);
         });
         assert!(run.cluster.is_quiet());
         run.does(Command::SlowMember(1, 100_000)).write("m", 1).wait(1_000);
@@ -237,7 +232,7 @@ fn nobody_waits_for_somebody_slow() {
 
 #[test]
 fn who_may_not_choose_where_to_go_on_ends() {
-    let mut run = start(1, |group| (group.consumers, group.never_resets) = (1, Rare(true)));
+    let mut run = start(1, |group| (group.consumers, group.never_resets) = (1, true));
     run.write("m", 3).wait(5_000).does(Command::StopMember(1, Stop::Clean)).write("n", 3);
     run.wait(1_000).does(Command::DeleteRecords(ORDERS, Offset(5)));
     run.does(Command::StartMember(1)).wait(10_000);
@@ -256,7 +251,7 @@ fn with_shares_a_static_consumer_that_was_closed_comes_back_and_a_dead_one_has_t
     let comes_back = |how| {
         let mut run = start(2, |group| {
             (group.consumers, group.is_static) = (2, true);
-            group.protocol = Rare(GroupProtocol::Consumer);
+            group.protocol = GroupProtocol::Consumer;
         });
         run.wait(1_000).does(Command::StopMember(1, how)).wait(1_000);
         run.does(Command::StartMember(1)).wait(10_000);

@@ -1,7 +1,7 @@
 //! Topics that grow: where the new partitions go, and what is refused.
 
 use highwater_engine::command::{Command, Produce, Refusal, Stop};
-use highwater_engine::config::{ClusterConfig, PartitionId, Preload, Timings, TopicConfig};
+use highwater_engine::config::{ClusterConfig, PartitionId, Preload, TopicConfig};
 use highwater_engine::ledger::{ProduceOutcome, RECORDS_MAX};
 use highwater_engine::start::ConfigError;
 use highwater_engine::{Cluster, Event, Fact};
@@ -25,18 +25,15 @@ fn config() -> ClusterConfig {
     };
     let room = vec![BrokerList::new(); 5];
     ClusterConfig {
-        generation: Generation::Strict,
+        kafka: Generation::Strict.into(),
         brokers: list(&[0, 1, 2]).to_vec(),
         topics: vec![
             topic("t", [vec![list(&[0, 1, 2])], room].concat()),
             topic("u", vec![list(&[2, 0])]),
         ],
-        preloads: Vec::new(),
-        timings: Timings::defaults(),
         fetch_records_max: 100,
         placement_seed: 17,
-        controllers: Default::default(),
-        group: Default::default(),
+        ..ClusterConfig::default()
     }
 }
 
@@ -92,8 +89,8 @@ fn each_request_goes_on_with_the_draws() {
 fn a_new_partition_is_written_to_once_the_producer_has_heard_of_it() {
     let mut cluster = Cluster::start(config()).expect("a valid configuration");
     submit(&mut cluster, Command::Grow(FIRST, 2));
-    let wish = Produce::new("x", PartitionId(1));
-    submit(&mut cluster, Command::Produce(wish));
+    let write = Produce::new("x", PartitionId(1));
+    submit(&mut cluster, Command::Produce(write));
     cluster.run_until(2_000, &mut Vec::new());
     let id = cluster.ledger().by_name("x").expect("a batch");
     assert!(matches!(cluster.ledger().batch(id).outcome, ProduceOutcome::Acked(_)));

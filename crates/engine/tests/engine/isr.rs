@@ -2,7 +2,7 @@
 
 use crate::support::cluster;
 use highwater_engine::command::{Command, Node, Produce, Stop};
-use highwater_engine::config::{ClusterConfig, Timings, TopicConfig};
+use highwater_engine::config::{ClusterConfig, TopicConfig};
 use highwater_engine::event::IsrChangedBy;
 use highwater_engine::metrics::MetricSource;
 use highwater_engine::network::Message;
@@ -181,15 +181,12 @@ fn leading_two(generation: Generation) -> Cluster {
         compaction_lag: Default::default(),
     };
     Cluster::start(ClusterConfig {
-        generation,
+        kafka: generation.into(),
         brokers: replicas.to_vec(),
         topics: vec![topic],
-        preloads: Vec::new(),
-        timings: Timings::defaults(),
         fetch_records_max: 100,
         placement_seed: 17,
-        controllers: Default::default(),
-        group: Default::default(),
+        ..ClusterConfig::default()
     })
     .expect("a valid configuration")
 }
@@ -227,9 +224,9 @@ fn fall_behind(cluster: &mut Cluster) {
     let cut = Command::CutLink(Node::Broker(LEADER), Node::Broker(FAR));
     cluster.submit(&cut, &mut out).expect("cut");
     for (name, partition) in [("x", P), ("y", PartitionId(1))] {
-        let Command::Produce(mut wish) = produce(name) else { unreachable!() };
-        wish.partition = partition;
-        cluster.submit(&Command::Produce(wish), &mut out).expect("produce");
+        let Command::Produce(mut write) = produce(name) else { unreachable!() };
+        write.partition = partition;
+        cluster.submit(&Command::Produce(write), &mut out).expect("produce");
     }
 }
 

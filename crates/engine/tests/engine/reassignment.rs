@@ -1,7 +1,7 @@
 //! Partitions that move: what may be asked, and what brokers do with their copies.
 
 use highwater_engine::command::{Command, Node, Produce, Stop};
-use highwater_engine::config::{ClusterConfig, PartitionId, Preload, Timings, TopicConfig};
+use highwater_engine::config::{ClusterConfig, PartitionId, Preload, TopicConfig};
 use highwater_engine::event::IsrChangedBy;
 use highwater_engine::ledger::ProduceOutcome;
 use highwater_engine::metrics::MetricSource;
@@ -18,7 +18,7 @@ fn list(ids: &[u8]) -> BrokerList {
 /// Five brokers; the partition is on 0, 1 and 2 and holds three records.
 fn cluster(generation: Generation) -> Cluster {
     Cluster::start(ClusterConfig {
-        generation,
+        kafka: generation.into(),
         brokers: list(&[0, 1, 2, 3, 4]).to_vec(),
         topics: vec![TopicConfig {
             name: "t".into(),
@@ -29,11 +29,9 @@ fn cluster(generation: Generation) -> Cluster {
             compaction_lag: Default::default(),
         }],
         preloads: vec![Preload { partition: P, name: "m".into(), count: 3, epoch: LeaderEpoch(0) }],
-        timings: Timings::defaults(),
         fetch_records_max: 2,
         placement_seed: 17,
-        controllers: Default::default(),
-        group: Default::default(),
+        ..ClusterConfig::default()
     })
     .expect("a valid configuration")
 }
@@ -110,8 +108,8 @@ fn a_partition_moves_to_other_brokers_and_the_old_copies_go() {
 fn a_write_that_waits_at_a_leader_that_leaves_is_answered() {
     let mut cluster = cluster(Generation::Strict);
     submit(&mut cluster, Command::CutLink(Node::Broker(BrokerId(0)), Node::Broker(BrokerId(1))));
-    let wish = Produce::new("x", P);
-    submit(&mut cluster, Command::Produce(wish));
+    let write = Produce::new("x", P);
+    submit(&mut cluster, Command::Produce(write));
     go_on(&mut cluster, 100);
     reassign(&mut cluster, &[2, 3]);
     go_on(&mut cluster, 3_000);

@@ -1,10 +1,9 @@
 //! How long records stay: each replica deletes whole segments by itself, or compacts its log.
 
 use highwater_engine::command::{Produce, RecordKey};
-use highwater_engine::config::{Controllers, Timings, TopicConfig};
+use highwater_engine::config::TopicConfig;
 use highwater_engine::event::{Event, Fact};
 use highwater_engine::ledger::ProduceOutcome;
-use highwater_engine::table::Rare;
 use highwater_engine::{Cluster, ClusterConfig, Command, PartitionId, Refusal, Stop};
 use highwater_protocol::compaction::CompactionLag;
 use highwater_protocol::retention::{CleanupPolicy, Retention};
@@ -23,22 +22,17 @@ fn start(retention: Retention) -> Run {
 
 fn start_with(retention: Retention, lag: CompactionLag) -> Run {
     let cluster = Cluster::start(ClusterConfig {
-        generation: Generation::Elr,
+        kafka: Generation::Elr.into(),
         brokers: [0, 1].map(BrokerId).into(),
         topics: vec![TopicConfig {
             name: "orders".into(),
             assignments: vec![[0, 1].map(BrokerId).into_iter().collect()],
             min_insync_replicas: 1,
             unclean: None,
-            retention: Rare(retention),
-            compaction_lag: Rare(lag),
+            retention,
+            compaction_lag: lag,
         }],
-        preloads: Vec::new(),
-        timings: Timings::defaults(),
-        fetch_records_max: 1_000,
-        placement_seed: 0,
-        controllers: Controllers::One,
-        group: Default::default(),
+        ..ClusterConfig::default()
     });
     Run { cluster: cluster.expect("its parts fit together"), events: Vec::new() }
 }

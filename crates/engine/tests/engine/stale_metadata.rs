@@ -14,8 +14,8 @@ const NEW: BrokerId = BrokerId(1);
 
 fn produce(cluster: &mut Cluster, retries: u32) -> Vec<Event> {
     let mut out = Vec::new();
-    let wish = Produce { retries, ..Produce::new("x", P) };
-    cluster.submit(&Command::Produce(wish), &mut out).expect("produce");
+    let write = Produce { retries, ..Produce::new("x", P) };
+    cluster.submit(&Command::Produce(write), &mut out).expect("produce");
     out
 }
 
@@ -213,8 +213,8 @@ fn a_lost_connection_is_not_made_anew_for_50_ms() {
     cluster.submit(&Command::HealLink(link.0, link.1), &mut out).expect("heal");
     // It has just given the connection up and asks broker 1 for metadata; a write waits for the connection.
     let mut out = Vec::new();
-    let wish = Produce::new("y", P);
-    cluster.submit(&Command::Produce(wish), &mut out).expect("produce");
+    let write = Produce::new("y", P);
+    cluster.submit(&Command::Produce(write), &mut out).expect("produce");
     cluster.run_until(32_000, &mut out);
     let story = story(&out, 31_000);
     let expected = [(0, "retry after NETWORK_EXCEPTION"), (50, "sent to 0 as 1"), (90, "acked")];
@@ -249,10 +249,10 @@ fn a_broker_that_is_behind_tells_what_it_knows_and_no_older_epoch_is_believed() 
 fn another_producer_may_know_more() {
     let mut cluster = moved(Generation::Kip320);
     let mut out = Vec::new();
-    let wish = |at| Produce { at: Some(BrokerId(at)), ..Produce::new("x", P) };
-    let refusal = cluster.submit(&Command::Produce(wish(7)), &mut out);
+    let write = |at| Produce { at: Some(BrokerId(at)), ..Produce::new("x", P) };
+    let refusal = cluster.submit(&Command::Produce(write(7)), &mut out);
     assert_eq!(refusal, Err(highwater_engine::Refusal::NoSuchBroker(BrokerId(7))));
-    cluster.submit(&Command::Produce(wish(NEW.0)), &mut out).expect("produce");
+    cluster.submit(&Command::Produce(write(NEW.0)), &mut out).expect("produce");
     cluster.run_until(16_000, &mut out);
     assert!(matches!(outcome(&cluster), ProduceOutcome::Acked(_)));
 }

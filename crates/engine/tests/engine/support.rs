@@ -3,9 +3,7 @@
 use std::rc::Rc;
 
 use highwater_engine::Cluster;
-use highwater_engine::config::{
-    ClusterConfig, Controllers, PartitionId, Preload, Timings, TopicConfig,
-};
+use highwater_engine::config::{ClusterConfig, Controllers, PartitionId, Preload, TopicConfig};
 use highwater_protocol::control::UncleanElection;
 use highwater_protocol::{BrokerId, Generation, LeaderEpoch};
 
@@ -29,7 +27,7 @@ pub(crate) fn cluster_with(
         epoch: LeaderEpoch(2),
     };
     Cluster::start(ClusterConfig {
-        generation,
+        kafka: generation.into(),
         brokers,
         topics: vec![TopicConfig {
             name: "t".into(),
@@ -40,11 +38,10 @@ pub(crate) fn cluster_with(
             compaction_lag: Default::default(),
         }],
         preloads: vec![preload(0, "a"), preload(1, "b")],
-        timings: Timings::defaults(),
         fetch_records_max: 2,
         placement_seed: 17,
         controllers,
-        group: Default::default(),
+        ..ClusterConfig::default()
     })
     .expect("a valid configuration")
 }

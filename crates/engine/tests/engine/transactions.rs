@@ -26,7 +26,7 @@ fn go_on(cluster: &mut Cluster, time: u64) -> Vec<Event> {
     out
 }
 
-fn wish(name: &str, partition: u16, transaction: Option<&str>) -> Produce {
+fn request(name: &str, partition: u16, transaction: Option<&str>) -> Produce {
     Produce {
         name: name.into(),
         count: 2,
@@ -41,7 +41,7 @@ fn wish(name: &str, partition: u16, transaction: Option<&str>) -> Produce {
 
 /// Writes two records and waits until they are committed.
 fn write(cluster: &mut Cluster, name: &str, transaction: Option<&str>) {
-    submit(cluster, Command::Produce(wish(name, 0, transaction)));
+    submit(cluster, Command::Produce(request(name, 0, transaction)));
     go_on(cluster, 1_000);
 }
 
@@ -138,8 +138,8 @@ fn a_new_leader_knows_what_is_open_from_its_log() {
 #[test]
 fn a_marker_goes_to_every_partition_of_its_transaction() {
     let mut cluster = cluster(Generation::Strict, 1);
-    submit(&mut cluster, Command::Produce(wish("x", 0, Some("t1"))));
-    submit(&mut cluster, Command::Produce(wish("y", 1, Some("t1"))));
+    submit(&mut cluster, Command::Produce(request("x", 0, Some("t1"))));
+    submit(&mut cluster, Command::Produce(request("y", 1, Some("t1"))));
     go_on(&mut cluster, 1_000);
     end(&mut cluster, "t1", TransactionEnd::Commit);
     for (partition, leader) in [(0, 0), (1, 1)] {
@@ -156,18 +156,18 @@ fn what_makes_no_sense_is_refused() {
     let commit = || Command::EndTransaction("t1".into(), TransactionEnd::Commit);
     let closed = Err(Refusal::NoOpenTransaction("t1".into()));
     assert_eq!(try_it(&mut cluster, commit()), closed, "it never began");
-    let weak = Produce { acks: Acks::Leader, ..wish("x", 0, Some("t1")) };
+    let weak = Produce { acks: Acks::Leader, ..request("x", 0, Some("t1")) };
     let refused = try_it(&mut cluster, Command::Produce(weak));
     assert_eq!(refused, Err(Refusal::TransactionNeedsAcksAll));
-    submit(&mut cluster, Command::Produce(wish("x", 0, Some("t1"))));
+    submit(&mut cluster, Command::Produce(request("x", 0, Some("t1"))));
     assert_eq!(try_it(&mut cluster, commit()), Err(Refusal::NotAllAcked("t1".into())));
     go_on(&mut cluster, 1_000);
     end(&mut cluster, "t1", TransactionEnd::Commit);
     assert_eq!(try_it(&mut cluster, commit()), closed, "it is over");
-    let more = try_it(&mut cluster, Command::Produce(wish("y", 0, Some("t1"))));
+    let more = try_it(&mut cluster, Command::Produce(request("y", 0, Some("t1"))));
     assert_eq!(more, closed, "and does not begin again");
     let mut old = self::cluster(Generation::Hw, 1);
-    let refused = try_it(&mut old, Command::Produce(wish("x", 0, Some("t1"))));
+    let refused = try_it(&mut old, Command::Produce(request("x", 0, Some("t1"))));
     assert_eq!(refused, Err(Refusal::NoTransactions));
 }
 

@@ -155,7 +155,9 @@ impl<'a> Planner<'a> {
                 self.instruct(Instruction::Stop(broker, End::Clean.into()));
                 self.until(Sign::Down(broker));
             }
-            Disturbance::Crash(broker) => self.instruct(Instruction::Stop(broker, End::Crash.into())),
+            Disturbance::Crash(broker) => {
+                self.instruct(Instruction::Stop(broker, End::Crash.into()))
+            }
             Disturbance::PowerCut(broker) => {
                 self.instruct(Instruction::Stop(broker, End::PowerCut.into()))
             }

@@ -85,7 +85,13 @@ impl Budget {
     #[must_use]
     pub fn unlimited() -> Budget {
         let none = FaultLimits::NONE;
-        Budget { states: u32::MAX, depth: u32::MAX - 1, bytes: u64::MAX, faults: none, operations: none }
+        Budget {
+            states: u32::MAX,
+            depth: u32::MAX - 1,
+            bytes: u64::MAX,
+            faults: none,
+            operations: none,
+        }
     }
 
     /// Whether schedules can differ in how many operations they have and in how many faults.

@@ -1,5 +1,7 @@
 //! The search tried on toys that have nothing to do with Kafka.
 
+use fastrand::Rng;
+
 use crate::search::{
     Budget, FaultKind, FaultLimits, Limit, Model, Progress, Property, Status, Walk,
 };
@@ -241,23 +243,13 @@ fn every_bound_says_that_it_was_hit() {
     assert_eq!(answer(Budget { bytes: 1 << 10, ..all }), Status::LimitHit(Limit::Memory));
 }
 
-/// A generator of test data: a linear congruence is enough.
-struct Dice(u32);
-
-impl Dice {
-    fn below(&mut self, bound: u32) -> u32 {
-        self.0 = self.0.wrapping_mul(1_664_525).wrapping_add(1_013_904_223);
-        (self.0 >> 8) % bound
-    }
-}
-
-fn random_edges(dice: &mut Dice, nodes: u32) -> Vec<Edge> {
-    let edge = |dice: &mut Dice| Edge {
-        from: dice.below(nodes) as u8,
-        to: dice.below(nodes) as u8,
-        fault: (dice.below(3) == 0).then(|| FaultKind(dice.below(2) as u8)),
+fn random_edges(random: &mut Rng, nodes: u32) -> Vec<Edge> {
+    let edge = |random: &mut Rng| Edge {
+        from: random.u32(..nodes) as u8,
+        to: random.u32(..nodes) as u8,
+        fault: (random.u32(..3) == 0).then(|| FaultKind(random.u32(..2) as u8)),
     };
-    (0..nodes * 3 / 2).map(|_| edge(dice)).collect()
+    (0..nodes * 3 / 2).map(|_| edge(random)).collect()
 }
 
 /// The fewest faults and then steps to every node, found by repeating all arrows until nothing
@@ -298,10 +290,10 @@ fn distances(edges: &[Edge], nodes: usize, faults: FaultLimits) -> Vec<Option<(u
 
 #[test]
 fn the_shortest_way_is_found_in_random_digraphs_and_slices_change_nothing() {
-    let mut dice = Dice(7);
+    let mut random = Rng::with_seed(7);
     for round in 0..60 {
         let nodes = 12;
-        let edges = random_edges(&mut dice, nodes);
+        let edges = random_edges(&mut random, nodes);
         let mut faults = FaultLimits::of_any_kind(round % 4);
         if round % 3 == 0 {
             faults = faults.with(FaultKind(1), 1);
@@ -333,7 +325,8 @@ fn the_shortest_way_is_found_in_random_digraphs_and_slices_change_nothing() {
 
 /// The fewest faults, then operations, then steps to every node.
 fn fewest(edges: &[Edge], nodes: usize, budget: &Budget) -> Vec<Option<(u32, u32, u32)>> {
-    let (faults, operations) = (usize::from(budget.faults.total), usize::from(budget.operations.total));
+    let (faults, operations) =
+        (usize::from(budget.faults.total), usize::from(budget.operations.total));
     let at = |node: usize, fault: usize, operation: usize| (node * 9 + fault) * 9 + operation;
     let mut best: Vec<Option<u32>> = vec![None; at(nodes, 0, 0)];
     best[0] = Some(0);
@@ -345,10 +338,13 @@ fn fewest(edges: &[Edge], nodes: usize, budget: &Budget) -> Vec<Option<(u32, u32
                 (usize::from(edge.fault.is_some() && !is_operation), usize::from(is_operation));
             for fault in 0..=faults - more_faults.min(faults) {
                 for operation in 0..=operations - more_operations.min(operations) {
-                    let beyond = faults < fault + more_faults || operations < operation + more_operations;
-                    let Some(steps) = best[at(edge.from.into(), fault, operation)] else { continue };
-                    let slot =
-                        &mut best[at(edge.to.into(), fault + more_faults, operation + more_operations)];
+                    let beyond =
+                        faults < fault + more_faults || operations < operation + more_operations;
+                    let Some(steps) = best[at(edge.from.into(), fault, operation)] else {
+                        continue;
+                    };
+                    let slot = &mut best
+                        [at(edge.to.into(), fault + more_faults, operation + more_operations)];
                     if !beyond && slot.is_none_or(|known| steps + 1 < known) {
                         *slot = Some(steps + 1);
                     }
@@ -363,13 +359,13 @@ fn fewest(edges: &[Edge], nodes: usize, budget: &Budget) -> Vec<Option<(u32, u32
 
 #[test]
 fn faults_come_before_operations_and_operations_before_steps() {
-    let mut dice = Dice(11);
+    let mut random = Rng::with_seed(11);
     let mut mixed = 0;
     for round in 0..80 {
         let nodes = 14;
-        let mut edges = random_edges(&mut dice, nodes);
+        let mut edges = random_edges(&mut random, nodes);
         for edge in &mut edges {
-            if dice.below(4) == 0 {
+            if random.u32(..4) == 0 {
                 edge.fault = Some(FaultKind(OPERATION));
             }
         }
@@ -385,9 +381,12 @@ fn faults_come_before_operations_and_operations_before_steps() {
                 Status::Violated(_) => search.violation(0),
                 _ => None,
             };
-            let found = found.map(|trace| (trace.faults, trace.operations, trace.steps.len() as u32));
+            let found =
+                found.map(|trace| (trace.faults, trace.operations, trace.steps.len() as u32));
             assert_eq!(found, expected[usize::from(goal)], "{edges:?} to {goal}: {budget:?}");
-            mixed += u32::from(found.is_some_and(|(faults, operations, _)| 0 < faults && 0 < operations));
+            mixed += u32::from(
+                found.is_some_and(|(faults, operations, _)| 0 < faults && 0 < operations),
+            );
         }
     }
     assert!(5 < mixed, "only {mixed} ways have both");

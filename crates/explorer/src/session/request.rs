@@ -264,7 +264,8 @@ fn kafka(text: &str) -> Result<KafkaRequest, RequestError> {
                 request.budget.faults.total = line.number_as("faults are a number below 256")?;
             }
             "deeds" => {
-                request.budget.operations.total = line.number_as("`deeds` is a number below 256")?;
+                request.budget.operations.total =
+                    line.number_as("`deeds` is a number below 256")?;
             }
             "limit" => {
                 let (kind, most) = fault_limit(line.value)

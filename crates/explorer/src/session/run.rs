@@ -39,7 +39,11 @@ impl SearchSubject for AnyOrder {
 
     /// `None` also for what does not happen in the order of Kafka.
     fn violation(&self, trace: &Schedule<AnyOrder>, budget: &Budget) -> Option<Violation> {
-        self.kafka().as_violation(&self.as_in_kafka(trace)?, (trace.faults, trace.operations), budget)
+        self.kafka().as_violation(
+            &self.as_in_kafka(trace)?,
+            (trace.faults, trace.operations),
+            budget,
+        )
     }
 }
 

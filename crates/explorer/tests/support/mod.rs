@@ -110,7 +110,7 @@ impl<'a> Replay<'a> {
             epoch: LeaderEpoch(0),
         };
         let config = ClusterConfig {
-            generation: settings.generation,
+            kafka: settings.generation.into(),
             brokers: brokers.clone(),
             topics: vec![TopicConfig {
                 name: Rc::from("t"),
@@ -122,10 +122,8 @@ impl<'a> Replay<'a> {
             }],
             preloads: Some(preload).filter(|preload| 0 < preload.count).into_iter().collect(),
             timings: timings(),
-            fetch_records_max: 1_000,
             placement_seed: 17,
-            controllers: Default::default(),
-            group: Default::default(),
+            ..ClusterConfig::default()
         };
         let cluster = Cluster::start(config).expect("a valid configuration");
         Replay { kafka, place, cluster, events: Vec::new() }

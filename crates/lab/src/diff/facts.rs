@@ -91,7 +91,7 @@ fn of_cluster(scenario: &Scenario, state: &Cluster) -> Vec<Condition> {
     }
     if let Some(group) = scenario.group() {
         // Other assignments depend on random member ids, or on the order in which the members joined.
-        if group.protocol.0 == GroupProtocol::Classic && group.assignor == Assignor::Range {
+        if group.protocol == GroupProtocol::Classic && group.assignor == Assignor::Range {
             let online = topics().filter(|id| state.acting_leader(*id).is_some());
             facts.extend(online.filter_map(|id| value(Claim::Reader(id, None))));
         }

@@ -53,7 +53,7 @@ impl Operator<'_> {
                 let has_traffic = self.commands().any(|command| command.traffic().is_some());
                 words.push(if has_traffic { "default" } else { "fast" }.into());
                 if let Command::ConsumeInRack(.., rack) = command {
-                    words.push(cluster.deployment().rack_name(*rack).to_owned());
+                    words.push(cluster.config().rack_name(*rack).to_owned());
                 }
                 words
             }

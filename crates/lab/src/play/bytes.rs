@@ -13,7 +13,7 @@ use crate::members::{Diary, GROUP};
 
 impl RealPlayer<'_> {
     pub(super) fn report_bytes(&mut self, engine: &Timeline) -> LabResult<()> {
-        let (scenario, end) = (&self.wish.scenario, script_end(engine));
+        let (scenario, end) = (&self.play.scenario, script_end(engine));
         let (outcome, size) = (engine.score_at(end), record_size(scenario));
         let Some(bytes) = outcome.bytes else { return Ok(()) };
         let Performance { cluster, clients, .. } = &mut self.played;

@@ -22,7 +22,7 @@ impl RealPlayer<'_> {
                 target.carry_out(command)?
             }
             _ => {
-                let mut operator = Operator::of(&self.wish.scenario, names, self.idempotence);
+                let mut operator = Operator::of(&self.play.scenario, names, self.idempotence);
                 let deal = operator.carry_out(command, cluster, clients);
                 self.idempotence = operator.idempotence;
                 return deal;
@@ -45,7 +45,7 @@ impl RealPlayer<'_> {
                 members.iter().try_for_each(|id| cluster.stop_member(*id, Stop::Crash))?;
                 if members.is_empty() {
                     members
-                        .extend(1..=self.wish.scenario.group().map_or(0, |it| it.consumers.max(1)));
+                        .extend(1..=self.play.scenario.group().map_or(0, |it| it.consumers.max(1)));
                 }
                 cluster.target.iter_mut().for_each(|it| it.has_clients = true);
                 members

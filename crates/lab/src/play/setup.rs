@@ -34,12 +34,12 @@ use crate::target::{self, Target};
 
 impl<'a> RealPlayer<'a> {
     pub(super) fn start(
-        wish: &'a PlayPlan,
+        play: &'a PlayPlan,
         engine: &Timeline,
         cache: &Path,
         say: &'a mut dyn FnMut(&str),
     ) -> LabResult<Self> {
-        let scenario = &wish.scenario;
+        let scenario = &play.scenario;
         let for_clusters = engine.executed().iter().filter(|it| {
             matches!(
                 it.action.command(),
@@ -50,11 +50,11 @@ impl<'a> RealPlayer<'a> {
         let start_lock = File::open(cache)
             .and_then(|folder| folder.lock().map(|()| folder))
             .map_err(LabFailure::while_to("wait for other clusters to start"))?;
-        let (cluster, clients) = RealCluster::start(plans::plan(wish, cache)?)?;
+        let (cluster, clients) = RealCluster::start(plans::plan(play, cache)?)?;
         drop(start_lock);
-        let names = ClusterNames::of(scenario, wish.kafka, engine.last());
+        let names = ClusterNames::of(scenario, play.kafka, engine.last());
         let mut stage = RealPlayer {
-            wish,
+            play,
             played: Performance { cluster, clients, names, lines: Vec::new(), totals: None },
             lost: BTreeSet::new(),
             idempotence: None,
@@ -70,7 +70,7 @@ impl<'a> RealPlayer<'a> {
         stage.set_up(engine)?;
         if let Some(own) = target::of(scenario) {
             stage.played.cluster.target =
-                Some(Target::start(scenario, own, wish.kafka.name(), wish.release.clone())?);
+                Some(Target::start(scenario, own, play.kafka.name(), play.release.clone())?);
             mirror::delay_link(&stage.played.cluster)?;
             mirror::start(&mut stage.played.cluster)?;
         }
@@ -80,9 +80,9 @@ impl<'a> RealPlayer<'a> {
     /// Makes the topics and writes what is in the logs before the script begins.
     fn set_up(&mut self, engine: &Timeline) -> LabResult<()> {
         let start = engine.state_at(0);
-        let scenario = Rc::clone(&self.wish.scenario);
+        let scenario = Rc::clone(&self.play.scenario);
         let partitions: Vec<_> = start.partitions().collect();
-        let kafka = self.wish.kafka;
+        let kafka = self.play.kafka;
         for topic in scenario
             .topics()
             .iter()
@@ -98,7 +98,7 @@ impl<'a> RealPlayer<'a> {
             let replicas = replicas.join(";");
             let min_isr = format!("min.insync.replicas={}", topic.min_insync_replicas);
             let mut words = vec!["create", &topic.name, &replicas];
-            if !scenario.deployment().inherits_min_isr(&topic.name, topic.min_insync_replicas) {
+            if !scenario.config().inherits_min_isr(&topic.name, topic.min_insync_replicas) {
                 words.push(&min_isr);
             }
             words.extend(topic.unclean.map(|unclean| match unclean {
@@ -132,7 +132,7 @@ impl<'a> RealPlayer<'a> {
         self.seat_group(&scenario, &start)?;
         let Performance { cluster, clients, names, .. } = &mut self.played;
         let known = cluster.registrations(clients)?;
-        match names.partitions().find(|(_, name)| self.wish.settles && known.of(name).len() > 1) {
+        match names.partitions().find(|(_, name)| self.play.settles && known.of(name).len() > 1) {
             Some((_, name)) => Err(LabFailure::new(format!(
                 "{name} changed before the script began; the machine may be overloaded"
             ))),
@@ -146,7 +146,7 @@ impl<'a> RealPlayer<'a> {
         let Performance { cluster, clients, names, .. } = &mut self.played;
         for id in start.partitions() {
             let name = names.partition(id);
-            if !plans::exists(name, &self.wish.scenario, self.wish.kafka) {
+            if !plans::exists(name, &self.play.scenario, self.play.kafka) {
                 continue;
             }
             let (topic, number) = name.rsplit_once('-').unwrap_or((name, "0"));
@@ -203,7 +203,7 @@ impl<'a> RealPlayer<'a> {
 
     /// The partitions that the group reads.
     fn group_partitions(&self) -> Vec<PartitionId> {
-        let scenario = &self.wish.scenario;
+        let scenario = &self.play.scenario;
         let topic = |id| scenario.partition(id).map(|(topic, _)| topic.name.clone());
         let Some(read) = scenario.group().map(|group| topic(group.topic)) else {
             return Vec::new();
@@ -237,7 +237,7 @@ impl<'a> RealPlayer<'a> {
         for preload in scenario.preloads() {
             let name = self.played.names.partition(preload.partition).to_owned();
             let (topic, number) = name.rsplit_once('-').unwrap_or((&name, "0"));
-            if let Some(bytes) = scenario.deployment().capacity.0.preloads.get(&preload.name) {
+            if let Some(bytes) = scenario.config().capacity.preloads.get(&preload.name) {
                 let size = capacity::record_size(scenario).to_string();
                 self.played.clients.demand(&["fill", topic, number, &bytes.to_string(), &size])?;
                 continue;
@@ -263,7 +263,7 @@ impl<'a> RealPlayer<'a> {
         }
         // The followers' high watermark follows a round later, and is written down after that.
         let interval = scenario.timings().high_watermark_checkpoint_interval.min(5_000);
-        let is_slow = self.wish.release.uses_zookeeper() && !scenario.preloads().is_empty();
+        let is_slow = self.play.release.uses_zookeeper() && !scenario.preloads().is_empty();
         thread::sleep(Duration::from_millis(if is_slow { interval + 1_000 } else { 1_000 }));
         Ok(())
     }

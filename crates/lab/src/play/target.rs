@@ -39,7 +39,7 @@ pub(crate) fn serve(cache: &Path) -> LabResult<()> {
     let scenario = Rc::new(
         own.with_script(commands.map(|it| Statement::of(Action::Command(it.clone()))).collect()),
     );
-    let wish = PlayPlan {
+    let play = PlayPlan {
         scenario,
         is_second: false,
         settles: false,
@@ -49,7 +49,7 @@ pub(crate) fn serve(cache: &Path) -> LabResult<()> {
     };
     let say = &mut |_: &str| {};
     let mut player =
-        RealPlayer::start(&wish, &engine(&pair, kafka)?.showing(Site::Target), cache, say)?;
+        RealPlayer::start(&play, &engine(&pair, kafka)?.showing(Site::Target), cache, say)?;
     set_work(Work::GoesOn)?;
     for response in
         [Ok(Value::Null)].into_iter().chain(requests.map(|it| player.respond(&pair, it)))
@@ -92,7 +92,7 @@ impl RealPlayer<'_> {
                     self.look(condition)?
                 })
             }
-            Request::Record => json!(recorder::witness(self.wish, &mut self.played)?.to_string()),
+            Request::Record => json!(recorder::witness(self.play, &mut self.played)?.to_string()),
             _ => return Err(LabFailure::new("the request is not valid")),
         })
     }

@@ -22,7 +22,7 @@ impl RealPlayer<'_> {
         self.finish_traffic()?;
         let mut real = self.measure_times(script_end)?;
         self.count_records(&mut real)?;
-        let predicted = predict(&self.wish.scenario, self.wish.kafka).map_err(LabFailure::new)?;
+        let predicted = predict(&self.play.scenario, self.play.kafka).map_err(LabFailure::new)?;
         for ((name, value), (_, prediction)) in real.lines().into_iter().zip(predicted.lines()) {
             (self.say)(&format!("{:14}{name}: {value}; in the engine: {prediction}", ""));
         }
@@ -32,7 +32,7 @@ impl RealPlayer<'_> {
         } else {
             LineEnd::Differs(differences.join(", "))
         };
-        self.note(self.wish.scenario.script().last().map_or(0, |last| last.line), "totals", end);
+        self.note(self.play.scenario.script().last().map_or(0, |last| last.line), "totals", end);
         self.played.totals = Some(real);
         Ok(())
     }
@@ -42,7 +42,7 @@ impl RealPlayer<'_> {
         let Performance { clients, names, .. } = &mut self.played;
         clients.demand(&["traffic-off"])?;
         set_work(Work::GoesOn)?;
-        let timeout = Duration::from_millis(self.wish.scenario.timings().delivery_timeout + 5_000);
+        let timeout = Duration::from_millis(self.play.scenario.timings().delivery_timeout + 5_000);
         for (id, partition) in names.partitions() {
             let written = [names.records_in(id), traffic::records(partition, clients)?].concat();
             wait_for(timeout, || {
@@ -65,7 +65,7 @@ impl RealPlayer<'_> {
 
         let groups = BTreeSet::from_iter(cluster.members().values().map(|member| &member.name));
         let mut consumers = Vec::from_iter(groups.iter().map(|group| Diary::read(group).receipts));
-        if plans::has_consumer(&self.wish.scenario) {
+        if plans::has_consumer(&self.play.scenario) {
             consumers.push(clients.times("receive-times")?.into_iter().collect());
         }
         for (_, received) in consumers.iter_mut().flatten() {
@@ -102,7 +102,7 @@ impl RealPlayer<'_> {
                 totals.duplicated += u32::from(copies > 1);
             }
         }
-        let preloaded = self.wish.scenario.preloads().iter().map(|preload| preload.count).sum();
+        let preloaded = self.play.scenario.preloads().iter().map(|preload| preload.count).sum();
         totals.acknowledged = totals.acknowledged.saturating_sub(preloaded);
         Ok(())
     }

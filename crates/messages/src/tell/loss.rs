@@ -170,7 +170,7 @@ impl Teller<'_> {
     }
 
     fn is_commit(&self, loss: &Loss) -> bool {
-        self.cluster.config().group.0.is_some_and(|group| group.offsets == loss.partition)
+        self.cluster.config().group.is_some_and(|group| group.offsets == loss.partition)
     }
 
     /// The lost records of a batch by name.

@@ -10,17 +10,13 @@ use super::{Action, MenuItem};
 
 /// The entries for a broker's rack, if the cluster has several.
 pub(super) fn items(cluster: &Cluster, id: BrokerId, lang: Lang) -> Vec<MenuItem> {
-    let (deployment, brokers) = (cluster.deployment(), &cluster.config().brokers);
+    let config = cluster.config();
     let members = |rack| {
-        cluster
-            .brokers()
-            .iter()
-            .filter(move |it| deployment.rack_of_broker(brokers, it.id) == Some(rack))
+        cluster.brokers().iter().filter(move |it| config.rack_of_broker(it.id) == Some(rack))
     };
-    let own =
-        deployment.rack_of_broker(brokers, id).filter(|_| deployment.distinct_racks().count() > 1);
+    let own = config.rack_of_broker(id).filter(|_| config.distinct_racks().count() > 1);
     let Some(own) = own else { return Vec::new() };
-    let name = deployment.rack_name(own);
+    let name = config.rack_name(own);
     let command = |command| TemplateKind::Action(highwater_scenario::Action::Command(command));
     let mut items = Vec::new();
     if members(own).any(|it| it.has_process()) {
@@ -35,12 +31,11 @@ pub(super) fn items(cluster: &Cluster, id: BrokerId, lang: Lang) -> Vec<MenuItem
             &[own],
         ));
     }
-    for (other, other_name) in deployment.distinct_racks().filter(|(rack, _)| *rack != own) {
+    for (other, other_name) in config.distinct_racks().filter(|(rack, _)| *rack != own) {
         let brokers_there = members(other).map(|it| it.node());
         let voters = cluster.voters().iter().map(|it| Node::Voter(it.voter.id));
-        let mut there = brokers_there
-            .chain(voters.filter(|it| deployment.rack_of(brokers, *it) == Some(other)))
-            .peekable();
+        let mut there =
+            brokers_there.chain(voters.filter(|it| config.rack_of(*it) == Some(other))).peekable();
         if there.peek().is_none() {
             continue;
         }

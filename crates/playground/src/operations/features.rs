@@ -12,7 +12,7 @@ impl Operations<'_> {
         let (cluster, lang) = (self.cluster, self.lang);
         let Ok(finalized) = cluster.kafka().finalize(None) else { return Vec::new() };
         let changes_quorum =
-            cluster.deployment().has_static_quorum && finalized.upgrades_static_quorum();
+            cluster.config().has_static_quorum && finalized.upgrades_static_quorum();
         let is_done = finalized == cluster.kafka() && !changes_quorum;
         let mut operations = Vec::new();
         let hint = match cluster.minimum_lowered_by(finalized) {

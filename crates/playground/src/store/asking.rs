@@ -64,7 +64,7 @@ impl Slot {
 
 /// Something to be asked. While it stays the same the answer does, too.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub struct Wish {
+pub struct Wanted {
     site: Site,
     /// What it is about.
     pub text: Rc<str>,
@@ -76,7 +76,7 @@ pub struct Wish {
     pub run: u64,
 }
 
-impl Wish {
+impl Wanted {
     /// The message that asks it for a place.
     #[must_use]
     pub fn message(&self, slot: Slot) -> Request {
@@ -149,12 +149,12 @@ impl Store {
 
     /// What is to be asked for a place on the page, if anything is.
     #[must_use]
-    pub fn wish(&self, slot: Slot) -> Option<Wish> {
+    pub fn wanted(&self, slot: Slot) -> Option<Wanted> {
         let (text, position, run) = match slot {
             Slot::Question => (self.inquiry.question.clone()?, self.position, self.run),
             Slot::Mistakes => (self.invalid_text.clone()?, 0, 0),
         };
-        Some(Wish { site: self.runs.now.shown(), text, position, lang: self.lang, run })
+        Some(Wanted { site: self.runs.now.shown(), text, position, lang: self.lang, run })
     }
 
     /// The message that makes the run known to the program that answers.

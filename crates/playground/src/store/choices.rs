@@ -5,7 +5,7 @@ use std::rc::Rc;
 use highwater_engine::capacity::FastForward;
 use highwater_engine::mirror::Site;
 use highwater_scenario::model::Scenario;
-use highwater_scenario::{BranchId, UserAction, Settings, Timeline, failures};
+use highwater_scenario::{BranchId, Settings, Timeline, UserAction, failures};
 use highwater_storyboard::runs::Before;
 
 /// Where the scenario comes from.

@@ -17,7 +17,7 @@ impl Store {
             || self.shows_cause
     }
 
-    /// Carries out a wish.
+    /// Carries out an intent.
     pub fn apply(&mut self, intent: Intent) {
         let run = self.run;
         let is_tick = matches!(intent, Intent::Tick(_));
@@ -128,7 +128,7 @@ impl Store {
             Intent::ReducedMotion(reduced) => {
                 self.motion = if reduced { Motion::Reduced } else { Motion::Full };
             }
-            Intent::Search(wish) => self.wish_of_search(wish),
+            Intent::Search(intent) => self.apply_to_search(intent),
             Intent::SearchFor(what) => self.search_for(&what),
             Intent::Share => self.is_playing = false,
         }

@@ -36,7 +36,10 @@ impl Store {
         } else {
             self.go_to(position);
         }
-        self.is_playing = position == 0 && self.runs.now.is_live() && self.motion == Motion::Full && !self.is_held();
+        self.is_playing = position == 0
+            && self.runs.now.is_live()
+            && self.motion == Motion::Full
+            && !self.is_held();
     }
 
     pub(super) fn go_to_time(&mut self, time: Millis) {

@@ -6,7 +6,7 @@ use highwater_trials::comparison::{FailureScenario, baseline};
 
 use super::Store;
 use crate::contrast::Contrast;
-use crate::prevention::Prevention;
+use crate::recommendation::Prevention;
 use crate::steps::Step;
 
 /// What a result suggests doing next.

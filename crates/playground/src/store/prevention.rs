@@ -1,11 +1,11 @@
 //! Asking what would have prevented the harm of a single run. The worker replays the remedies.
 
+use crate::recommendation::{Remedy, remedies};
 use highwater_assessment::changed::differing_settings;
 use highwater_scenario::Settings;
-use highwater_storyboard::remedies::{Remedy, remedies};
 
 use super::Store;
-use crate::prevention::{Prevention, harm_to_prevent};
+use crate::recommendation::{Prevention, harm_to_prevent};
 use crate::steps::Step;
 
 impl Store {

@@ -18,46 +18,46 @@ use highwater_scenario::renumber::first_partition_ids;
 use highwater_scenario::settings::Setting;
 
 use super::Store;
-use crate::intent::{Panel, SearchWish};
+use crate::intent::{Panel, SearchIntent};
 
 impl Store {
-    pub(super) fn wish_of_search(&mut self, wish: SearchWish) {
-        match wish {
-            SearchWish::Start | SearchWish::Worst if self.runs.now.pair().is_some() => {
+    pub(super) fn apply_to_search(&mut self, intent: SearchIntent) {
+        match intent {
+            SearchIntent::Start | SearchIntent::Worst if self.runs.now.pair().is_some() => {
                 self.notice = Some(super::Notice::MirrorNotCovered)
             }
-            SearchWish::Start | SearchWish::Worst
-                if self.runs.now.last().deployment().has_tiered_topics() =>
+            SearchIntent::Start | SearchIntent::Worst
+                if self.runs.now.last().config().has_tiered_topics() =>
             {
                 self.notice = Some(super::Notice::TiersNotCovered)
             }
-            SearchWish::Question(index) => {
+            SearchIntent::Question(index) => {
                 let Some(question) = Forbidden::ALL.get(index).copied() else { return };
                 let under = Under::Settings;
                 self.searching =
                     Searching { question, under, stage: SearchStage::Idle, ..self.searching };
             }
-            SearchWish::Faults(faults) if faults <= FAULTS_MAX => {
+            SearchIntent::Faults(faults) if faults <= FAULTS_MAX => {
                 let under = Under::Settings;
                 self.searching =
                     Searching { faults, under, stage: SearchStage::Idle, ..self.searching };
             }
-            SearchWish::Faults(_) => {}
-            SearchWish::Start => {
+            SearchIntent::Faults(_) => {}
+            SearchIntent::Start => {
                 self.begin(Searching {
                     under: Under::Settings,
                     stage: SearchStage::Idle,
                     ..self.searching
                 });
             }
-            SearchWish::Worst => {
+            SearchIntent::Worst => {
                 self.begin(Searching { faults: FAULTS_MAX, ..Searching::default() });
                 self.plays_finding = true;
             }
-            SearchWish::Cancel => {
+            SearchIntent::Cancel => {
                 (self.searching.stage, self.plays_finding) = (SearchStage::Idle, false)
             }
-            SearchWish::Play => self.play_found(),
+            SearchIntent::Play => self.play_found(),
         }
     }
 
@@ -141,7 +141,7 @@ impl Store {
     }
 
     pub(super) fn search_again(&mut self) {
-        self.wish_of_search(SearchWish::Start);
+        self.apply_to_search(SearchIntent::Start);
         self.plays_finding = true;
     }
 

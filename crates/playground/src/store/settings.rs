@@ -158,7 +158,7 @@ impl Store {
         };
         let is_combined_without_kraft = |run: &Timeline| {
             run.model().has_changeable_cluster()
-                && run.last().deployment().is_combined
+                && run.last().config().is_combined
                 && run.last().kafka().uses_zookeeper()
         };
         let becomes = |is_so: &dyn Fn(&Timeline) -> bool| is_so(changed) && !is_so(&self.runs.now);

@@ -98,7 +98,7 @@ fn changes(
     // An election, or the unfencing of a broker.
     run(context, before.isr.clone(), BrokerSet::EMPTY);
     if election == ElectionType::Preferred {
-        return; // Never together with another wish.
+        return; // Never together with another request.
     }
     // A broker that goes, with and without the knowledge that it went uncleanly.
     for gone in (0..3).map(BrokerId) {
@@ -107,7 +107,7 @@ fn changes(
         run(context, rest(&before.isr), BrokerSet::EMPTY);
         run(context, rest(&before.isr), BrokerSet::of(gone));
     }
-    // A leader's wish for another ISR: itself and live brokers.
+    // A leader's request for another ISR: itself and live brokers.
     for isr in lists() {
         let is_live = isr.iter().all(|member| context.acceptable.contains(*member));
         if is_live && before.leader.is_some_and(|leader| isr.contains(&leader)) {
@@ -198,9 +198,9 @@ fn with_zookeeper_each_step_of_a_move_raises_the_epoch() {
             ..PartitionRegistration::new(brokers(&[0, 1]), brokers(&[0, 1]))
         };
         let mut seen = Vec::new();
-        let mut step = |wish: &dyn Fn(ChangeBuilder<'_>) -> ChangeBuilder<'_>| {
+        let mut step = |request: &dyn Fn(ChangeBuilder<'_>) -> ChangeBuilder<'_>| {
             let builder = ChangeBuilder::new(&partition, context, ElectionType::Online);
-            let change = wish(builder).build();
+            let change = request(builder).build();
             partition = partition.merge(&change.unwrap_or_default());
             seen.push(partition.leader_epoch.0);
         };

@@ -26,7 +26,7 @@ pub enum BrokerControlState {
 
 /// What a heartbeat asks for.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
-pub enum HeartbeatWish {
+pub enum WantedState {
     /// To be in use: neither `wantFence` nor `wantShutDown`.
     Run,
     /// To stay or become fenced: `wantFence`.
@@ -144,7 +144,7 @@ pub fn all_active_have_applied(brokers: &[BrokerHeartbeatState], offset: Metadat
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub struct Heartbeat {
     /// What it asks for.
-    pub wish: HeartbeatWish,
+    pub wanted: WantedState,
     /// How far the broker has applied the metadata.
     pub metadata_offset: MetadataOffset,
     /// The metadata offset of the broker's registration record.
@@ -162,8 +162,8 @@ pub fn next_state(
     brokers: &[BrokerHeartbeatState],
 ) -> BrokerControlState {
     use BrokerControlState as State;
-    use HeartbeatWish as Wish;
-    match (broker.control_state(), heartbeat.wish) {
+    use WantedState as Wish;
+    match (broker.control_state(), heartbeat.wanted) {
         (State::Fenced, Wish::ShutDown | Wish::FenceAndShutDown) => State::ShutdownNow,
         (State::Fenced, Wish::Run) if is_caught_up(heartbeat) => State::Unfenced,
         (State::Fenced, Wish::Run | Wish::Fence) => State::Fenced,

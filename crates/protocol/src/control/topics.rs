@@ -190,7 +190,7 @@ fn unable_to_replicate(replication_factor: i16) -> impl Display {
     })
 }
 
-/// A wish for more partitions.
+/// A request for more partitions.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub struct CreatePartitions {
     /// The topic, for messages.

@@ -8,8 +8,8 @@ use super::{Controller, ControllerResult, MetadataRecord, RegistrationChange};
 use crate::control::alter_partition::check_broker_epoch;
 use crate::control::broker_registration::{self, RegisterBroker};
 use crate::control::heartbeat::{
-    self, BrokerControlState, BrokerHeartbeatState, Heartbeat, HeartbeatReply, HeartbeatWish,
-    Leaderships, MetadataOffset,
+    self, BrokerControlState, BrokerHeartbeatState, Heartbeat, HeartbeatReply, Leaderships,
+    MetadataOffset, WantedState,
 };
 use crate::control::session::{ExpiryOrder, SessionState};
 use crate::control::{
@@ -62,7 +62,7 @@ pub struct BrokerHeartbeat {
     /// The epoch that it was registered with.
     pub epoch: BrokerEpoch,
     /// What it asks for.
-    pub wish: HeartbeatWish,
+    pub wanted: WantedState,
     /// How far it has applied the metadata.
     pub metadata_offset: MetadataOffset,
 }
@@ -219,14 +219,14 @@ impl Controller {
         &mut self,
         request: BrokerHeartbeat,
     ) -> ControllerResult<Result<HeartbeatReply, ErrorCode>> {
-        let BrokerHeartbeat { broker, epoch, wish, metadata_offset } = request;
+        let BrokerHeartbeat { broker, epoch, wanted, metadata_offset } = request;
         if let Err(error) = check_broker_epoch(&self.image.brokers, broker, epoch) {
             return ControllerResult::without_records(Err(error));
         }
         let leaderships =
             if self.image.leads(broker) { Leaderships::Some } else { Leaderships::None };
         let registration_offset = MetadataOffset(epoch.0);
-        let beat = Heartbeat { wish, metadata_offset, registration_offset, leaderships };
+        let beat = Heartbeat { wanted, metadata_offset, registration_offset, leaderships };
         let mut state = self.heartbeat_state(broker);
         let awaited: Vec<BrokerHeartbeatState> = match self.rules.shutdown_grant() {
             ShutdownGrant::AllHaveHeard => {
@@ -234,7 +234,7 @@ impl Controller {
             }
             ShutdownGrant::LeadershipsMoved => Vec::new(),
         };
-        let closes_session = self.uses_zookeeper() && wish == HeartbeatWish::FenceAndShutDown;
+        let closes_session = self.uses_zookeeper() && wanted == WantedState::FenceAndShutDown;
         let next = if closes_session {
             BrokerControlState::ShutdownNow
         } else {

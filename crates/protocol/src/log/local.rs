@@ -2,27 +2,16 @@
 //!
 //! The entries before it stay in the log, and stand for the remote segments that its epoch cache refers to.
 
-use std::hash::{Hash, Hasher};
-
 use super::{Entries, ReplicaLog};
 use crate::Offset;
 
-#[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
+#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug, Default)]
 pub(super) struct LocalPart {
     start: Offset,
     /// Where local retention last rolled the active segment.
     rolled_at: Offset,
     /// How many offsets before the log start offset were dropped although retention had not reached them.
     dropped: u32,
-}
-
-/// A log without tiers keeps its digest.
-impl Hash for LocalPart {
-    fn hash<H: Hasher>(&self, state: &mut H) {
-        if *self != LocalPart::default() {
-            (self.start, self.rolled_at, self.dropped).hash(state);
-        }
-    }
 }
 
 #[doc(hidden)]

@@ -90,7 +90,7 @@ impl Arguments<'_> {
     }
 
     pub(super) fn log_dir(&mut self) -> u8 {
-        self.random.number(1..=self.cluster.deployment().log_dirs.into()) as u8
+        self.random.number(1..=self.cluster.config().log_dirs.into()) as u8
     }
 
     pub(super) fn link(&mut self) -> (Node, Node) {
@@ -262,7 +262,7 @@ impl Arguments<'_> {
     /// A consumer in a rack, if the cluster has racks.
     pub(super) fn consume_in_rack(&mut self) -> Command {
         let (partition, from, isolation) = (self.partition(), self.start_at(), self.isolation());
-        let racks = self.cluster.deployment().distinct_racks().map(|(rack, _)| Some(rack));
+        let racks = self.cluster.config().distinct_racks().map(|(rack, _)| Some(rack));
         match self.pick_or(racks, None) {
             Some(rack) => Command::ConsumeInRack(partition, from, isolation, rack),
             None => Command::Consume(partition, from, isolation),
@@ -271,7 +271,7 @@ impl Arguments<'_> {
 
     pub(super) fn add_group(&mut self) -> ApplicationCommand {
         let topic = self.topic();
-        let first = self.cluster.config().group.0.unwrap_or(GroupConfig::new(topic, topic));
+        let first = self.cluster.config().group.unwrap_or(GroupConfig::new(topic, topic));
         let members = self.pick(&[vec![5], vec![6, 7]]);
         let config = GroupConfig { topic, consumers: 0, ..first };
         ApplicationCommand::AddGroup(format!("group{}", self.number).into(), members, config.into())

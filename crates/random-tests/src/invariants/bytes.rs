@@ -105,9 +105,8 @@ impl Bytes {
             return Ok(());
         };
         let is_retained = cluster
-            .deployment()
+            .config()
             .capacity
-            .0
             .topics
             .get(&topic.name)
             .is_none_or(|it| it.retention.is_none())

@@ -89,7 +89,7 @@ fn was_made(evidence: &Evidence<'_>, decision: &Decision) -> Option<bool> {
         DecisionKind::NoAckRequested => batch?.acks == Acks::None && batch?.appends.len() <= 1,
         DecisionKind::AckedBeforeCopy => is_acked && batch?.acks == Acks::Leader && state.copies(record?).len() == 1,
         DecisionKind::AckedAfterCopies { copies } => is_acked && (batch?.acks == Acks::All || copies == 1) && state.isr(id).len() == copies && state.copies(record?).len() >= copies,
-        DecisionKind::AckedAcrossRacks(delay) => is_acked && batch?.acks == Acks::All && delay == state.deployment().rack_delay.0 && state.copies(record?).len() > 1,
+        DecisionKind::AckedAcrossRacks(delay) => is_acked && batch?.acks == Acks::All && delay == state.config().rack_delay && state.copies(record?).len() > 1,
         DecisionKind::SentAgain => is_acked && of_write.any(|fact| matches!(fact, Fact::ProduceSent { attempt: 2.., .. })),
         DecisionKind::NeverAcked => batch.is_some() && !is_acked,
         DecisionKind::WaitedFor(followers) => {

@@ -89,12 +89,8 @@ impl Step<'_> {
             Clause::Disconnected(node, others) => others.iter().all(|it| state.is_cut(*node, *it)),
             Clause::Reconnected(node, others) => others.iter().all(|it| !state.is_cut(*node, *it)),
             Clause::RackLink { racks, is_cut } => {
-                let deployment = state.deployment();
-                let rack = |node| {
-                    deployment
-                        .rack_of(&state.config().brokers, node)
-                        .map(|it| deployment.rack_name(it))
-                };
+                let config = state.config();
+                let rack = |node| config.rack_of(node).map(|it| config.rack_name(it));
                 let nodes = |index: usize| {
                     state
                         .brokers()

@@ -211,7 +211,7 @@ fn is_weaker(before: &Timeline, now: &Timeline, risk: Risk) -> bool {
             in_some_partition(&|id| new.elects_uncleanly(id) && !old.elects_uncleanly(id))
         }
         Risk::RemoteStorage => {
-            new.deployment().has_tiered_topics() && !old.deployment().has_tiered_topics()
+            new.config().has_tiered_topics() && !old.config().has_tiered_topics()
         }
         Risk::WeakerTarget => before
             .pair()
@@ -219,7 +219,7 @@ fn is_weaker(before: &Timeline, now: &Timeline, risk: Risk) -> bool {
             .is_some_and(|(old, new)| old.target.config().topics != new.target.config().topics),
         Risk::FewerRacks => {
             let racks = |state: &Cluster| {
-                (state.deployment().distinct_racks().count(), state.deployment().racks.len())
+                (state.config().distinct_racks().count(), state.config().racks.len())
             };
             let ((all, of_brokers), (all_before, of_brokers_before)) = (racks(&new), racks(&old));
             all < all_before || of_brokers < of_brokers_before

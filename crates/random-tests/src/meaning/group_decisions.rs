@@ -85,7 +85,7 @@ pub(super) fn was_made(
             state.is_cut(Node::Member(consumer), Node::Broker(state.leader(id)?))
         }
         GroupDecision::DidNotBlock(_) => config.commit == CommitTime::Auto,
-        GroupDecision::NotReset(_) => config.never_resets.0,
+        GroupDecision::NotReset(_) => config.never_resets,
         GroupDecision::DeletedUnread => {
             times? == 0
                 && evidence
@@ -94,7 +94,7 @@ pub(super) fn was_made(
                     .any(|(deleted, _)| Some(*deleted) == record)
         }
         GroupDecision::ExitedOnFailure(_) | GroupDecision::KeptRetrying(_) => {
-            config.poison.0.at.is_some() && !at_end.has_applied(record?)
+            config.poison.at.is_some() && !at_end.has_applied(record?)
         }
         GroupDecision::DeadLettered(_) => group.dead_letters().contains(&record?),
         GroupDecision::NoMembers => group.members().all(|member| !member.is_up),

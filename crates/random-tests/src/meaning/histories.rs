@@ -179,7 +179,7 @@ impl Subject<'_> {
             CopyState::PowerCut => was_removed(RemovedBy::PowerCut),
             CopyState::Deleted | CopyState::Compacted => {
                 let compacts =
-                    state.config().partition(batch.partition)?.0.retention.0.policy.compacts();
+                    state.config().partition(batch.partition)?.0.retention.policy.compacts();
                 self.had(id) && (compacts || copy == CopyState::Deleted)
             }
             CopyState::CopyDeleted | CopyState::DiskLost => evidence

@@ -30,7 +30,7 @@ pub(super) fn fact_holds(state: State<'_>, fact: &Fact) -> bool {
             held_bytes(state) + 8 * largest >= memory
         }
         Fact::SendAwaitsMetadata => !is_served(state),
-        Fact::SendTimedOut { time } => time == state.deployment().producer_buffer.0.max_block(),
+        Fact::SendTimedOut { time } => time == state.config().producer_buffer.max_block(),
         Fact::SendResumed => {
             state.buffer_use().is_none_or(|buffer| buffer.blocked_by.is_none())
                 || state.traffic().plans().count() > 1

@@ -82,7 +82,7 @@ impl Said<'_> {
         let state = self.state;
         state.kafka().has_elr()
             && !state.initial_kafka().has_elr()
-            && state.deployment().min_insync_replicas == from
+            && state.config().min_insync_replicas == from
             && to < from
             && self.is_inherited_min(to)
     }

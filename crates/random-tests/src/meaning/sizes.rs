@@ -84,7 +84,7 @@ pub(super) fn catches_up(state: State<'_>, copy: &CatchUp) -> Option<bool> {
         && state.data_partitions().filter(|id| *id != copy.partition).all(keeps_isr)
         && state.catch_ups().len() == 1
         && later.catch_ups().len() == 1
-        && state.deployment().capacity.0.topics.values().all(|it| it.retention.is_none());
+        && state.config().capacity.topics.values().all(|it| it.retention.is_none());
     // Writes that wait for their acks come in bursts, between which the follower reaches the log end.
     let has_bursts = || {
         let mut trial = state.0.clone();
@@ -124,7 +124,8 @@ pub(super) fn is_bottleneck(state: State<'_>, copy: &CatchUp) -> Option<bool> {
                     (Limit::FollowerThrottle, broker == copy.follower && !copy.is_in_sync)
                 }
                 Resource::SocketBuffer(from) => {
-                    let window = state.deployment().brokers.fetch_sizes.0.socket.unwrap_or(65_536);
+                    let window =
+                        state.config().broker_settings.fetch_sizes.socket.unwrap_or(65_536);
                     let round_trip = 2 * state.broker(broker)?.slow;
                     return Some(
                         (from, broker) == (leader, copy.follower)

@@ -230,8 +230,8 @@ fn holds<'a>(
         }
         Status::OneCopy(id) => state.isr(id).len() == 1,
         Status::OneRack(id, ref name) => state.isr(id).iter().all(|it| {
-            let rack = state.deployment().rack_of_broker(&state.config().brokers, it);
-            rack.is_some_and(|it| state.deployment().rack_name(it) == name)
+            let rack = state.config().rack_of_broker(it);
+            rack.is_some_and(|it| state.config().rack_name(it) == name)
         }),
         Status::AtMinimum(id) => {
             state.isr(id).len() == state.minimum(id, state.min_insync_replicas(id).into())?

@@ -54,7 +54,7 @@ pub(super) fn topic_name(scenario: &Scenario, partition: PartitionId) -> &str {
 }
 
 pub(crate) fn write(out: &mut String, scenario: &Scenario, command: &Command) -> fmt::Result {
-    let ids = &scenario.deployment().node_ids;
+    let ids = &scenario.config().node_ids;
     match command {
         Command::Produce(produce) => write_produce(out, scenario, produce),
         Command::Consume(partition, from, isolation) => {
@@ -71,7 +71,7 @@ pub(crate) fn write(out: &mut String, scenario: &Scenario, command: &Command) ->
         }
         Command::ConsumeInRack(partition, from, isolation, rack) => {
             write(out, scenario, &Command::Consume(*partition, *from, *isolation))?;
-            write!(out, " client.rack={}", scenario.deployment().rack_name(*rack))
+            write!(out, " client.rack={}", scenario.config().rack_name(*rack))
         }
         Command::SetRecoveryStrategy(partition, strategy) => {
             let topic = topic_name(scenario, *partition);
@@ -107,7 +107,7 @@ pub(crate) fn write(out: &mut String, scenario: &Scenario, command: &Command) ->
         Command::AddBroker(id, rack) => {
             write!(out, "add-broker {}", ids.get(*id))?;
             rack.map_or(Ok(()), |it| {
-                write!(out, " broker.rack={}", scenario.deployment().rack_name(it))
+                write!(out, " broker.rack={}", scenario.config().rack_name(it))
             })
         }
         Command::StopRemoteStorage => out.write_str("stop remote-storage"),

@@ -10,7 +10,7 @@ use crate::settings::{Encoded, Field, Scope, Setting};
 
 /// `group orders consumers=2 each=1s …`, with what is not as it is by default.
 pub(super) fn write(out: &mut String, scenario: &Scenario) -> fmt::Result {
-    let Some(group) = &scenario.group else { return Ok(()) };
+    let Some(group) = &scenario.config.group else { return Ok(()) };
     let topic = scenario.partition(group.topic).map_or("?", |(topic, _)| &topic.name);
     write!(out, "group {topic}")?;
     write_settings(out, scenario, &None, group)?;
@@ -27,10 +27,10 @@ pub(super) fn write_settings(
     super::setup::write_settings(out, Scope::Group, |setting| match setting.row().field {
         Field::Group(get, _) if get(group) != get(&usual) => Some(setting.row().write(get(group)?)),
         _ if setting == Setting::MaxPollRecords => {
-            scenario.deployment().max_poll_records.get(name).map(u32::to_string)
+            scenario.config().max_poll_records.get(name).map(u32::to_string)
         }
         _ if setting == Setting::IsolationLevel => {
-            let level = scenario.deployment().isolation_levels.0.get(name)?;
+            let level = scenario.config().isolation_levels.get(name)?;
             Some(setting.row().write(level.encode()))
         }
         _ => None,

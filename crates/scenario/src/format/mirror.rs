@@ -12,7 +12,7 @@ use crate::model::Scenario;
 use crate::settings::{Field, Scope};
 
 pub(super) fn write_setup(out: &mut String, scenario: &Scenario) -> fmt::Result {
-    let Some(mirror) = &scenario.deployment().mirror.0 else { return Ok(()) };
+    let Some(mirror) = &scenario.config().mirror else { return Ok(()) };
     out.push_str("mirror");
     write_settings(out, Scope::Mirror, |setting| match setting.row().field {
         Field::Mirror(get, _) => get(mirror)

@@ -122,7 +122,7 @@ fn write_scenario(out: &mut String, scenario: &Scenario) -> fmt::Result {
     setup::write_topics(out, scenario)?;
     group::write(out, scenario)?;
     mirror::write_setup(out, scenario)?;
-    for preload in &scenario.preloads {
+    for preload in &scenario.config.preloads {
         setup::write_preload(out, scenario, preload)?;
     }
     if !scenario.controls.is_empty() {

@@ -2,8 +2,8 @@
 
 use std::fmt::{self, Write};
 
+use highwater_engine::config::ClusterConfig;
 use highwater_engine::config::{Controllers, Preload};
-use highwater_engine::deployment::Deployment;
 use highwater_input::units::exact_size;
 use highwater_protocol::internal_topics::REPLICATION_FACTOR;
 
@@ -28,44 +28,42 @@ pub(super) fn write_settings(
 }
 
 pub(super) fn write_cluster(out: &mut String, scenario: &Scenario) -> fmt::Result {
-    let is_counted = (0..).zip(&scenario.brokers).all(|(place, id)| scenario.node_id(*id) == place);
+    let is_counted =
+        (0..).zip(&scenario.config.brokers).all(|(place, id)| scenario.node_id(*id) == place);
     out.push_str("cluster brokers=");
     if is_counted {
-        write!(out, "{}", scenario.brokers.len())?;
+        write!(out, "{}", scenario.config.brokers.len())?;
     } else {
-        claim::write_brokers(out, scenario, scenario.brokers.iter().copied())?;
+        claim::write_brokers(out, scenario, scenario.config.brokers.iter().copied())?;
     }
-    let (deployment, defaults) = (scenario.deployment(), Deployment::default());
+    let (config, defaults) = (scenario.config(), ClusterConfig::default());
     let version = Settings::of_kafka(scenario.kafka());
     // A quorum of one that is not stated is implied by the script or the roles.
     let can_be_dynamic = scenario.kafka().release().is_none() || scenario.kafka().changes_voters();
     write_settings(out, Scope::Cluster, |setting| match (setting, setting.row().field) {
-        (_, Field::Deployment(get, _)) => (get(deployment) != get(&defaults)
+        (_, Field::Cluster(get, _)) => (get(config) != get(&defaults)
             && (setting.row().is_in)(scenario.kafka()))
-        .then(|| setting.row().write(get(deployment))),
+        .then(|| setting.row().write(get(config))),
         _ if setting.is_of_version() => {
             version.get(setting).map(|value| setting.row().write(value))
         }
-        (_, Field::Limit(limit)) => deployment
-            .capacity
-            .0
-            .limits
-            .get(&limit)
-            .map(|it| super::command::limit_value(limit, *it)),
-        (Setting::Client, _) => deployment.client.map(|client| client.name().to_owned()),
-        (Setting::Controllers, _) if scenario.controllers != Controllers::One => {
-            Some(scenario.controllers.voters().len().to_string())
+        (_, Field::Limit(limit)) => {
+            config.capacity.limits.get(&limit).map(|it| super::command::limit_value(limit, *it))
         }
-        (Setting::Quorum, _) if deployment.has_static_quorum => Some("static".to_owned()),
-        (Setting::Quorum, _) if scenario.controllers == Controllers::Single && can_be_dynamic => {
+        (Setting::Client, _) => config.client.map(|client| client.name().to_owned()),
+        (Setting::Controllers, _) if scenario.config.controllers != Controllers::One => {
+            Some(scenario.config.controllers.voters().len().to_string())
+        }
+        (Setting::Quorum, _) if config.has_static_quorum => Some("static".to_owned()),
+        (Setting::Quorum, _)
+            if scenario.config.controllers == Controllers::Single && can_be_dynamic =>
+        {
             Some("dynamic".to_owned())
         }
-        (Setting::ProcessRoles, _) if deployment.is_combined => {
-            Some("broker,controller".to_owned())
-        }
-        (Setting::Racks, _) if !deployment.racks.is_empty() => Some(deployment.racks.join(",")),
-        (Setting::ControllerRacks, _) if !deployment.controller_racks.0.is_empty() => {
-            Some(deployment.controller_racks.0.join(","))
+        (Setting::ProcessRoles, _) if config.is_combined => Some("broker,controller".to_owned()),
+        (Setting::Racks, _) if !config.racks.is_empty() => Some(config.racks.join(",")),
+        (Setting::ControllerRacks, _) if !config.controller_racks.is_empty() => {
+            Some(config.controller_racks.join(","))
         }
         (Setting::Placement, _) => scenario.placement.map(|seed| seed.to_string()),
         _ => None,
@@ -77,15 +75,15 @@ pub(super) fn write_timings(out: &mut String, scenario: &Scenario) -> fmt::Resul
     for timing in timings::all().filter(|timing| scenario.sets_timing(timing)) {
         let row = timing.setting.row();
         let Some(name) = row.name_in(scenario.kafka()) else { continue };
-        writeln!(out, "set {name}={}", (timing.get)(&scenario.timings))?;
+        writeln!(out, "set {name}={}", (timing.get)(&scenario.config.timings))?;
     }
-    let mut implied = Deployment::default();
-    if scenario.kafka().release().is_some() && scenario.group.is_some() {
-        implied.brokers.offsets_replication_factor = Some(REPLICATION_FACTOR);
+    let mut implied = ClusterConfig::default();
+    if scenario.kafka().release().is_some() && scenario.config.group.is_some() {
+        implied.broker_settings.offsets_replication_factor = Some(REPLICATION_FACTOR);
     }
     for row in Setting::ALL.iter().map(|setting| setting.row()) {
         if let Field::Config(get, _) = row.field
-            && let Some(value) = get(scenario.deployment()).filter(|it| Some(*it) != get(&implied))
+            && let Some(value) = get(scenario.config()).filter(|it| Some(*it) != get(&implied))
             && (row.is_in)(scenario.kafka())
         {
             writeln!(out, "set {}={}", row.text, row.write_long(value))?;
@@ -97,7 +95,7 @@ pub(super) fn write_timings(out: &mut String, scenario: &Scenario) -> fmt::Resul
 pub(super) fn write_topics(out: &mut String, scenario: &Scenario) -> fmt::Result {
     let is_created_by_kafka = |topic: &TopicSetup| {
         *topic.name == *OFFSETS_TOPIC
-            && scenario.deployment().brokers.offsets_replication_factor.is_some()
+            && scenario.config().broker_settings.offsets_replication_factor.is_some()
     };
     for topic in scenario
         .topics
@@ -119,19 +117,16 @@ pub(super) fn write_topic(
     topic: &TopicSetup,
 ) -> fmt::Result {
     write!(out, "topic {}", topic.name)?;
-    let log = scenario.deployment().log_config(&topic.name, topic.retention, topic.compaction_lag);
-    let inherits = scenario.deployment().inherits_min_isr(&topic.name, topic.min_insync_replicas);
+    let log = scenario.config().log_config(&topic.name, topic.retention, topic.compaction_lag);
+    let inherits = scenario.config().inherits_min_isr(&topic.name, topic.min_insync_replicas);
     write_settings(out, Scope::Topic, |setting| match (setting, setting.row().field) {
         (Setting::MinInsyncReplicas, _) if inherits => None,
         _ if !(setting.row().is_in)(scenario.kafka()) => None,
         (_, Field::Topic(get, _)) => get(topic).map(|value| setting.row().write(value)),
         // Local limits need this setting, even if it is off.
-        (Setting::RemoteStorage, _) => scenario
-            .deployment()
-            .tiering
-            .0
-            .get(&topic.name)
-            .map(|tiering| tiering.is_enabled.to_string()),
+        (Setting::RemoteStorage, _) => {
+            scenario.config().tiering.get(&topic.name).map(|tiering| tiering.is_enabled.to_string())
+        }
         (_, Field::Log(which)) => log.get(which).map(|value| setting.row().write_long(value)),
         _ => None,
     })
@@ -155,14 +150,13 @@ pub(super) fn write_preload(
 ) -> fmt::Result {
     let partition = scenario.partition_name(preload.partition);
     let size = scenario
-        .deployment()
+        .config()
         .capacity
-        .0
         .preloads
         .get(&preload.name)
         .map(|it| format!(" size={}", exact_size(*it)))
         .unwrap_or_default();
-    let period = scenario.deployment().capacity.0.preload_periods.get(&preload.name);
+    let period = scenario.config().capacity.preload_periods.get(&preload.name);
     let over =
         period.map(|period| format!(" over={}", super::duration(*period))).unwrap_or_default();
     writeln!(

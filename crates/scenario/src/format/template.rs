@@ -46,7 +46,7 @@ fn broker(scenario: &Scenario, item: &BrokerRef) -> String {
         BrokerRef::Id(id) => scenario.node_id(*id).to_string(),
         BrokerRef::All => "all".to_owned(),
         BrokerRef::Name(name) => name.to_string(),
-        BrokerRef::Rack(rack) => format!("rack:{}", scenario.deployment().rack_name(*rack)),
+        BrokerRef::Rack(rack) => format!("rack:{}", scenario.config().rack_name(*rack)),
         BrokerRef::Role(role, partition) => {
             let word = Role::WORDS.iter().find(|(_, it)| it == role).map_or("", |(word, _)| word);
             if scenario.must_name(*partition) {

@@ -192,7 +192,8 @@ mod tests {
         ];
         for line in lines {
             let command = parse_command(&scenario, line).expect("a command");
-            let actions = vec![(Place::StepAt(1_500, 3), UserActionKind::Command(Rc::new(command)))];
+            let actions =
+                vec![(Place::StepAt(1_500, 3), UserActionKind::Command(Rc::new(command)))];
             let text = scenario.format_actions(&actions);
             assert!(!text.contains(' '), "{text}");
             assert_eq!(scenario.parse_user_actions(&text), (actions, ""), "{text}");
@@ -250,7 +251,8 @@ mod tests {
         let text = "1234ms.7:k1;9001ms.1:+2000;12345ms.2:s1;12345ms.3:k2";
         for brokers in [3, 5, 9] {
             let settings = Settings::NONE.with_brokers(Some(brokers));
-            let mut run = Timeline::run(Rc::new(Scenario::free_play(3, 3)), settings).expect("a cluster");
+            let mut run =
+                Timeline::run(Rc::new(Scenario::free_play(3, 3)), settings).expect("a cluster");
             assert_eq!(repeat(&mut run, text), None);
             let times = run.frames().filter(|it| matches!(it.cause, crate::FrameCause::Command(_)));
             assert_eq!(times.map(|it| it.at).collect::<Vec<_>>(), [1_234, 12_345, 12_345]);

@@ -39,7 +39,7 @@ impl Link {
             }
             self.at = (position > 0).then(|| timeline.place_of(position));
         }
-        if stated == Some(scenario.deployment().capacity.0.fast_forward) {
+        if stated == Some(scenario.config().capacity.fast_forward) {
             self.settings = self.settings.with_fast_forward(None);
         }
         Ok(())

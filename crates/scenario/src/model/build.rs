@@ -1,12 +1,10 @@
 //! Builds a scenario from values, for the parser and for programs that generate one.
 
-use std::rc::Rc;
-
+use highwater_engine::config::ClusterConfig;
 use highwater_engine::config::{Controllers, Preload, Timings};
-use highwater_engine::deployment::Deployment;
 use highwater_engine::table::SmallSet;
+use highwater_protocol::KafkaVersion;
 use highwater_protocol::node_ids::NodeIds;
-use highwater_protocol::{BrokerId, Generation, KafkaVersion};
 
 use super::{Scenario, Statement};
 use crate::script::{Text, TopicSetup, round_robin};
@@ -17,18 +15,14 @@ use crate::timings;
 #[derive(Clone, Debug)]
 #[non_exhaustive]
 pub struct ClusterSetup {
-    /// The brokers, ascending.
-    pub brokers: Vec<BrokerId>,
-    /// The generation, or the one that spans the release of the deployment.
-    pub generation: Generation,
     /// The number of controllers, if it is stated.
     pub voters: Option<usize>,
     /// Whether the quorum is static, if that is stated.
     pub is_static: Option<bool>,
     /// The seed of Kafka's replica placer.
     pub placement: Option<u32>,
-    /// Ids, racks, process roles and the brokers' configuration.
-    pub deployment: Deployment,
+    /// The release, the brokers, their racks and their settings.
+    pub config: ClusterConfig,
 }
 
 const QUORUMS: [Controllers; 5] = [
@@ -44,27 +38,22 @@ impl ClusterSetup {
     #[must_use]
     pub fn new(node_ids: Vec<u32>, kafka: impl Into<KafkaVersion>) -> ClusterSetup {
         let kafka: KafkaVersion = kafka.into();
-        let (brokers, mut deployment) = (NodeIds::assign(node_ids), Deployment::default());
-        deployment.node_ids = brokers.1;
-        deployment.kafka = kafka.release().map(|_| kafka);
-        ClusterSetup {
-            brokers: brokers.0,
-            generation: kafka.generation(),
-            voters: None,
-            is_static: None,
-            placement: None,
-            deployment,
-        }
+        let (brokers, node_ids) = NodeIds::assign(node_ids);
+        let timings = Timings::defaults_in(kafka);
+        let config =
+            ClusterConfig { kafka, brokers, node_ids, timings, ..ClusterConfig::default() };
+        ClusterSetup { voters: None, is_static: None, placement: None, config }
     }
 
     /// Combined nodes are all voters by default. A single controller that is only implied can't fail.
     pub(crate) fn controllers(&self) -> Controllers {
-        let is_combined = self.deployment.is_combined;
-        let is_placed = is_combined || !self.deployment.controller_racks.0.is_empty();
+        let is_combined = self.config.is_combined;
+        let is_placed = is_combined || !self.config.controller_racks.is_empty();
         match self.voters {
             None | Some(1) if !is_placed && self.is_static.is_none() => Controllers::One,
             voters => {
-                let count = voters.unwrap_or(if is_combined { self.brokers.len() } else { 1 });
+                let count =
+                    voters.unwrap_or(if is_combined { self.config.brokers.len() } else { 1 });
                 ClusterSetup::quorum(count.max(1))
             }
         }
@@ -75,10 +64,9 @@ impl ClusterSetup {
         voters.min(QUORUMS.len()).checked_sub(1).map_or(Controllers::One, |index| QUORUMS[index])
     }
 
-    pub(crate) fn deployment(&self) -> Rc<Deployment> {
-        let mut deployment = self.deployment.clone();
-        deployment.has_static_quorum = self.is_static == Some(true);
-        Rc::new(deployment)
+    pub(crate) fn with_quorum(&self) -> ClusterConfig {
+        let has_static_quorum = self.is_static == Some(true);
+        ClusterConfig { has_static_quorum, controllers: self.controllers(), ..self.config.clone() }
     }
 }
 
@@ -98,18 +86,10 @@ impl Scenario {
             details: Vec::new(),
             moment_edits: Vec::new(),
             is_own_cluster: false,
-            generation: cluster.generation,
-            controllers: cluster.controllers(),
             placement: cluster.placement,
-            deployment: cluster.deployment(),
-            timings: Timings::defaults_in(
-                cluster.deployment.kafka.unwrap_or(cluster.generation.into()),
-            ),
+            config: cluster.with_quorum(),
             kept_timings: SmallSet::default(),
-            brokers: cluster.brokers,
             topics: Vec::new(),
-            group: None,
-            preloads: Vec::new(),
             script: Vec::new(),
         }
     }
@@ -136,7 +116,7 @@ impl Scenario {
     /// The same with more records in its logs at the start.
     #[must_use]
     pub fn with_preload(mut self, preload: Preload) -> Scenario {
-        self.preloads.push(preload);
+        self.config.preloads.push(preload);
         self
     }
 
@@ -162,16 +142,16 @@ impl Scenario {
     pub fn with_kafka(mut self, kafka: KafkaVersion) -> Scenario {
         let set =
             timings::all().filter(|timing| self.sets_timing(timing)).map(|timing| timing.setting);
-        (self.kept_timings, self.timings) = (set.collect(), self.timings_in(kafka));
-        self.generation = kafka.generation();
-        Rc::make_mut(&mut self.deployment).kafka = kafka.release().map(|_| kafka);
+        (self.kept_timings, self.config.timings) = (set.collect(), self.timings_in(kafka));
+        self.config.kafka = kafka;
         self
     }
 
     /// The same with other timings.
     #[must_use]
-    pub fn with_timings(self, timings: Timings) -> Scenario {
-        Scenario { timings, ..self }
+    pub fn with_timings(mut self, timings: Timings) -> Scenario {
+        self.config.timings = timings;
+        self
     }
 
     /// The same without its `about` text.
@@ -183,11 +163,11 @@ impl Scenario {
     /// The same without the assignments that round-robin placement gives anyway.
     #[must_use]
     pub fn without_default_assignments(mut self) -> Scenario {
-        let is_round_robin = self.placement.is_none() && self.deployment.racks.is_empty();
+        let is_round_robin = self.placement.is_none() && self.config.racks.is_empty();
         for topic in self.topics.iter_mut().filter(|_| is_round_robin) {
             for (partition, replicas) in topic.assignments.iter_mut().enumerate() {
                 replicas.take_if(|it| {
-                    *it == round_robin(&self.brokers, partition, topic.replication_factor)
+                    *it == round_robin(&self.config.brokers, partition, topic.replication_factor)
                 });
             }
         }

@@ -119,7 +119,7 @@ impl Scenario {
     }
 
     fn has_consumers(&self) -> bool {
-        self.group.is_some_and(|group| group.consumers > 0)
+        self.config.group.is_some_and(|group| group.consumers > 0)
     }
 
     /// Traffic goes to the whole topic. Given the partitions that it was written for, each keeps its rate.

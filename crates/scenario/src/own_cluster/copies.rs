@@ -32,7 +32,7 @@ impl Scenario {
             group_sync_seconds: 1,
             ..MirrorSettings::default()
         };
-        let mirror = &mut Rc::make_mut(&mut self.deployment).mirror.0;
+        let mirror = &mut self.config.mirror;
         *mirror = is_on.then(|| {
             mirror.unwrap_or(MirrorConfig {
                 settings,
@@ -42,7 +42,7 @@ impl Scenario {
         });
         if is_on {
             let usual = default_group();
-            let group = self.group.get_or_insert(usual);
+            let group = self.config.group.get_or_insert(usual);
             if (group.reset, group.commit) == (usual.reset, usual.commit) {
                 (group.reset, group.commit) = (LogEdge::Latest, CommitTime::After);
             }
@@ -52,7 +52,7 @@ impl Scenario {
     /// With its default buffer, MirrorMaker copies 44 kB/s over the usual link. A load therefore brings larger buffers, and
     /// the longest delay at which they carry twice the write rate. Other values in a user's text stay.
     pub(super) fn fit_mirror(&mut self, write_rate: Option<u64>) {
-        let Some(mirror) = &mut Rc::make_mut(&mut self.deployment).mirror.0 else { return };
+        let Some(mirror) = &mut self.config.mirror else { return };
         let defaults = MirrorSettings::default();
         for (size, default) in [
             (&mut mirror.settings.receive_buffer, defaults.receive_buffer),
@@ -73,22 +73,21 @@ impl Scenario {
 
     #[must_use]
     pub fn has_local_retention(&self) -> bool {
-        !self.deployment.tiering.0.is_empty()
+        !self.config.tiering.is_empty()
     }
 
     pub(super) fn set_local_retention(&mut self) {
-        let (deployment, topic) = (Rc::make_mut(&mut self.deployment), &mut self.topics[0]);
-        let tiering = deployment.tiering.0.entry(Rc::clone(&topic.name)).or_default();
-        tiering.local_bytes =
-            deployment.capacity.0.preloads.values().next().map(|it| it / LOCAL_SHARE);
+        let (config, topic) = (&mut self.config, &mut self.topics[0]);
+        let tiering = config.tiering.entry(Rc::clone(&topic.name)).or_default();
+        tiering.local_bytes = config.capacity.preloads.values().next().map(|it| it / LOCAL_SHARE);
         let (records, interval) =
             tiering.local_bytes.is_none().then_some((SEGMENT_RECORDS, TASK_INTERVAL)).unzip();
         (tiering.local_records, topic.retention.segment) = (records, records);
-        let brokers = &mut deployment.brokers;
+        let brokers = &mut config.broker_settings;
         (
-            brokers.initial_task_delay.0,
-            brokers.retention_check_interval.0,
-            brokers.remote_log_task_interval.0,
+            brokers.initial_task_delay,
+            brokers.retention_check_interval,
+            brokers.remote_log_task_interval,
         ) = (interval, interval, interval);
     }
 }

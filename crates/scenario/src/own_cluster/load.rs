@@ -45,7 +45,7 @@ impl Load {
     /// The load of a scenario that has a size, a write rate and a copy speed.
     #[must_use]
     pub fn of(scenario: &Scenario) -> Option<Load> {
-        let capacity = &scenario.deployment.capacity.0;
+        let capacity = &scenario.config.capacity;
         let producer = ProducerSetup::of(scenario);
         Some(Load {
             size: Some(capacity.preloads.values().sum()).filter(|it| *it > 0)?,
@@ -64,7 +64,7 @@ impl Scenario {
         let (mut new, mut producer) = (self.clone(), ProducerSetup::of(self));
         new.replace_load(Some(load), &mut producer);
         new.fit_script(self, producer);
-        Rc::make_mut(&mut new.deployment).capacity.0.has_read_preloads.0 = true;
+        new.config.capacity.has_read_preloads = true;
         new
     }
 
@@ -81,8 +81,8 @@ impl Scenario {
 
     /// Divides the data among the first topic's partitions, and sets the speed.
     pub(super) fn set_load(&mut self, load: Option<Load>) {
-        let capacity = &mut Rc::make_mut(&mut self.deployment).capacity.0;
-        self.preloads.clear();
+        let capacity = &mut self.config.capacity;
+        self.config.preloads.clear();
         capacity.preloads.clear();
         capacity.preload_periods.clear();
         capacity.limits.remove(&Limit::NetworkSpeed);
@@ -93,7 +93,7 @@ impl Scenario {
             let name: Rc<str> =
                 if partitions == 1 { "old".into() } else { format!("old{index}-").into() };
             capacity.preloads.insert(Rc::clone(&name), (load.size + index) / partitions);
-            self.preloads.push(Preload {
+            self.config.preloads.push(Preload {
                 partition: PartitionId(index as u16),
                 name,
                 count: SIZED_PRELOAD_RECORDS,

@@ -29,17 +29,17 @@ pub struct ClusterShape {
 impl ClusterShape {
     #[must_use]
     pub fn of(scenario: &Scenario) -> ClusterShape {
-        let deployment = &scenario.deployment;
-        let has_brokers = |name: &str| deployment.racks.iter().any(|rack| **rack == *name);
-        let racks = deployment.distinct_racks().filter(|(_, name)| has_brokers(name)).count();
+        let config = &scenario.config;
+        let has_brokers = |name: &str| config.racks.iter().any(|rack| **rack == *name);
+        let racks = config.distinct_racks().filter(|(_, name)| has_brokers(name)).count();
         ClusterShape {
-            brokers: scenario.brokers.len(),
-            consumers: scenario.group.map(|group| group.consumers),
+            brokers: scenario.config.brokers.len(),
+            consumers: scenario.config.group.map(|group| group.consumers),
             racks,
-            tie_breakers: deployment.distinct_racks().count() - racks,
-            rack_delay: deployment.rack_delay.0,
-            controllers: scenario.controllers.voters().len(),
-            is_combined: deployment.is_combined,
+            tie_breakers: config.distinct_racks().count() - racks,
+            rack_delay: config.rack_delay,
+            controllers: scenario.config.controllers.voters().len(),
+            is_combined: config.is_combined,
             producer: ProducerSetup::of(scenario),
             load: Load::of(scenario),
         }
@@ -59,8 +59,8 @@ impl Scenario {
                     Vec::from_iter(topics.map(|topic| {
                         (topic.name.clone(), topic.partitions, topic.assignments.len())
                     })),
-                    scenario.group.is_some(),
-                    scenario.deployment.mirror.0.is_some(),
+                    scenario.config.group.is_some(),
+                    scenario.config.mirror.is_some(),
                     scenario.has_sizes(),
                 )
             };

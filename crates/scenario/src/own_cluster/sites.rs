@@ -2,8 +2,8 @@
 
 use std::rc::Rc;
 
+use highwater_engine::config::ClusterConfig;
 use highwater_engine::config::Controllers;
-use highwater_engine::deployment::Deployment;
 
 use crate::model::Scenario;
 
@@ -38,23 +38,24 @@ impl SiteLayout {
 
     /// The layout of a cluster; `None` if it has other racks.
     #[must_use]
-    pub fn of(deployment: &Deployment) -> Option<SiteLayout> {
-        let racks = [deployment.racks.clone(), deployment.controller_racks.0.clone()];
+    pub fn of(config: &ClusterConfig) -> Option<SiteLayout> {
+        let racks = [config.racks.clone(), config.controller_racks.clone()];
         SiteLayout::ALL.into_iter().find(|layout| layout.racks() == racks)
     }
 
     /// Sites bring a quorum: a controller that can't fail would make every layout look safe.
     pub(super) fn apply(self, scenario: &mut Scenario) {
         let has_tie_breaker = self == SiteLayout::TieBreaker;
-        let needs_quorum = self != SiteLayout::One && scenario.controllers == Controllers::One;
-        if needs_quorum || has_tie_breaker && scenario.controllers.voters().len() < 3 {
-            scenario.controllers = Controllers::Three;
+        let needs_quorum =
+            self != SiteLayout::One && scenario.config.controllers == Controllers::One;
+        if needs_quorum || has_tie_breaker && scenario.config.controllers.voters().len() < 3 {
+            scenario.config.controllers = Controllers::Three;
         }
-        let deployment = Rc::make_mut(&mut scenario.deployment);
-        [deployment.racks, deployment.controller_racks.0] = self.racks();
-        deployment.is_combined &= !has_tie_breaker;
+        let config = &mut scenario.config;
+        [config.racks, config.controller_racks] = self.racks();
+        config.is_combined &= !has_tie_breaker;
         if self == SiteLayout::One {
-            deployment.rack_delay.0 = 0;
+            config.rack_delay = 0;
         }
         scenario.topics[0].assignments.fill(None);
     }

@@ -1,7 +1,5 @@
 //! Brokers and topics that are added during a run.
 
-use std::rc::Rc;
-
 use highwater_engine::Command;
 use highwater_protocol::node_ids::NodeIds;
 use highwater_protocol::sorting::SharedSort;
@@ -28,7 +26,7 @@ pub(super) fn reserve_ids(script: &[(ScriptHead, Cursor<'_>)], names: &mut Names
     });
     let (mut used, mut unknown) = (BrokerSet::from_iter(names.brokers.iter().copied()), Vec::new());
     for id in added {
-        match names.deployment.node_ids.find(id) {
+        match names.config.node_ids.find(id) {
             Some(broker) => used = used.with(broker),
             None => unknown.push(id),
         }
@@ -38,7 +36,7 @@ pub(super) fn reserve_ids(script: &[(ScriptHead, Cursor<'_>)], names: &mut Names
     let brokers = Vec::from_iter(used.iter());
     let grown = with_count(&brokers, brokers.len() + unknown.len());
     for (broker, id) in grown.into_iter().filter(|broker| !used.contains(*broker)).zip(unknown) {
-        Rc::make_mut(&mut names.deployment).node_ids = names.deployment.node_ids.with(broker, id);
+        names.config.node_ids = names.config.node_ids.with(broker, id);
     }
 }
 
@@ -46,7 +44,7 @@ pub(super) fn reserve_ids(script: &[(ScriptHead, Cursor<'_>)], names: &mut Names
 pub(super) fn add_broker(cursor: &mut Cursor<'_>, names: &Names) -> Parsed<Command> {
     let too_many = cursor.fail(Problem::TooManyBrokers { most: MOST_BROKERS });
     // The ids that continue a cluster's ids can pass Kafka's maximum.
-    let ids = &names.deployment.node_ids;
+    let ids = &names.config.node_ids;
     let id =
         ids.find(cursor.number(0, NodeIds::MAX.max(ids.get(BrokerId::MAX)))?).ok_or(too_many)?;
     Ok(Command::AddBroker(id, hosts::optional_rack("broker.rack", cursor, names)?))

@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use highwater_engine::deployment::Deployment;
+use highwater_engine::config::ClusterConfig;
 use highwater_protocol::KafkaVersion;
 use highwater_protocol::node_ids::NodeIds;
 use highwater_protocol::version::VersionError;
@@ -20,7 +20,7 @@ const RACK_NAME_MAX: usize = 40;
 pub(super) fn read(cursor: &mut Cursor<'_>) -> Parsed<ClusterSetup> {
     let (mut ids, mut version, mut placement) = (None, Settings::NONE, None);
     let (mut voters, mut is_static) = (None, None);
-    let mut deployment = Deployment::default();
+    let mut config = ClusterConfig::default();
     let mut settings = Pairs::new(Setting::accepted_by(Scope::Cluster));
     while let Some(setting) = settings.next(cursor)? {
         match setting {
@@ -28,23 +28,21 @@ pub(super) fn read(cursor: &mut Cursor<'_>) -> Parsed<ClusterSetup> {
             _ if setting.is_of_version() => {
                 version = version.with(setting, Some(cursor.value(setting)?))
             }
-            Setting::Client => deployment.client = Some(cursor.value_as(setting)?),
+            Setting::Client => config.client = Some(cursor.value_as(setting)?),
             Setting::Controllers => voters = Some(cursor.value_as::<usize>(setting)?),
             Setting::Placement => placement = Some(cursor.value(setting)?),
-            Setting::Racks => deployment.racks = racks(cursor)?,
-            Setting::ControllerRacks => deployment.controller_racks.0 = racks(cursor)?,
-            Setting::ProcessRoles => deployment.is_combined = is_combined(cursor)?,
+            Setting::Racks => config.racks = racks(cursor)?,
+            Setting::ControllerRacks => config.controller_racks = racks(cursor)?,
+            Setting::ProcessRoles => config.is_combined = is_combined(cursor)?,
             Setting::Quorum => {
                 is_static = Some(setting.row().write(cursor.value(setting)?) == "static")
             }
             _ => {}
         }
         match setting.row().field {
-            Field::Deployment(_, set) => set(&mut deployment, cursor.value(setting)?),
-            Field::Limit(limit) => {
-                _ = deployment.capacity.0.limits.insert(limit, cursor.limit(limit)?)
-            }
-            Field::Config(_, set) => set(&mut deployment, cursor.long_value(setting)?),
+            Field::Cluster(_, set) => set(&mut config, cursor.value(setting)?),
+            Field::Limit(limit) => _ = config.capacity.limits.insert(limit, cursor.limit(limit)?),
+            Field::Config(_, set) => set(&mut config, cursor.long_value(setting)?),
             _ => {}
         }
     }
@@ -64,21 +62,20 @@ pub(super) fn read(cursor: &mut Cursor<'_>) -> Parsed<ClusterSetup> {
             settings.reject(*setting, Problem::NotInVersion(kafka))?;
         }
     }
-    if deployment.is_combined {
+    if config.is_combined {
         let problem = Problem::ConflictsWith { other: "process.roles=broker,controller" };
         settings.reject(Setting::ControllerRacks, problem)?;
     }
     // Without these, the setting would silently do nothing.
-    if !deployment.controller_racks.0.is_empty() && voters.is_none() {
+    if !config.controller_racks.is_empty() && voters.is_none() {
         return Err(missing(cursor, Setting::Controllers.row().text));
     }
-    if deployment.rack_delay.0 > 0 && deployment.racks.is_empty() {
+    if config.rack_delay > 0 && config.racks.is_empty() {
         return Err(missing(cursor, Setting::Racks.row().text));
     }
-    let cluster = ClusterSetup::new(ids, kafka);
-    (deployment.node_ids, deployment.kafka) =
-        (cluster.deployment.node_ids, cluster.deployment.kafka);
-    Ok(ClusterSetup { voters, is_static, placement, deployment, ..cluster })
+    let ClusterConfig { brokers, node_ids, timings, .. } = ClusterSetup::new(ids, kafka).config;
+    let config = ClusterConfig { kafka, brokers, node_ids, timings, ..config };
+    Ok(ClusterSetup { voters, is_static, placement, config })
 }
 
 /// The version that the line chooses.

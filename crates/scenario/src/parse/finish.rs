@@ -83,13 +83,13 @@ fn add_topic(topic: &TopicDraft, draft: &Draft<'_>, names: &mut Names) -> Parsed
 /// Checks a topic's settings against the cluster, and notes those that the deployment holds.
 pub(super) fn configure(topic: &TopicDraft, names: &mut Names) -> Parsed<TopicSetup> {
     let setup = &topic.setup;
-    if let Some(kafka) = names.deployment.kafka
+    if let Some(kafka) = names.config.named_release()
         && let Some((setting, column)) = topic.given.iter().find(|(it, _)| !(it.row().is_in)(kafka))
     {
         let error = ScenarioError::new(topic.line, *column, Problem::NotInVersion(kafka));
         return Err(error.found(Some(setting.row().text)));
     }
-    let settings = &names.deployment.brokers;
+    let settings = &names.config.broker_settings;
     if let Some(error) =
         topic.unscheduled_flush.clone().filter(|_| settings.flush_scheduler_interval.is_none())
     {
@@ -102,7 +102,7 @@ pub(super) fn configure(topic: &TopicDraft, names: &mut Names) -> Parsed<TopicSe
             ScenarioError::new(topic.line, topic.name_column, problem).found(Some(&setup.name))
         );
     }
-    Rc::make_mut(&mut names.deployment).set_log_config(&setup.name, &topic.log);
+    names.config.set_log_config(&setup.name, &topic.log);
     let mut setup = setup.clone();
     if topic.inherits_min_isr {
         setup.min_insync_replicas = inherit_min_isr(&setup.name, names);
@@ -112,8 +112,8 @@ pub(super) fn configure(topic: &TopicDraft, names: &mut Names) -> Parsed<TopicSe
 
 /// Notes that a topic has no `min.insync.replicas` of its own, and returns the cluster's.
 pub(super) fn inherit_min_isr(topic: &str, names: &mut Names) -> u8 {
-    Rc::make_mut(&mut names.deployment).inheriting_topics.insert(topic.into());
-    names.deployment.min_insync_replicas
+    names.config.inheriting_topics.insert(topic.into());
+    names.config.min_insync_replicas
 }
 
 /// What is wrong with the first topic that has no room beside those before it; it is forgotten with all
@@ -293,7 +293,7 @@ fn preload(cursor: &mut Cursor<'_>, names: &mut Names, into: &mut Vec<Preload>) 
             return Err(super::setup::wrong(cursor, spot, Kind::RecordName));
         }
         let name = names.add_batch(cursor, spot, count)?;
-        let capacity = &mut Rc::make_mut(&mut names.deployment).capacity.0;
+        let capacity = &mut names.config.capacity;
         let share = size.map(|bytes| (bytes + u64::from(index)) / u64::from(parts));
         capacity.preloads.extend(share.map(|bytes| (Rc::clone(&name), bytes)));
         capacity.preload_periods.extend(period.map(|period| (Rc::clone(&name), period)));
@@ -314,12 +314,12 @@ fn check_preload_size(
         if topic.retention.policy.compacts() {
             reject(PreloadSetting::Size, "cleanup.policy=compact")?;
         }
-        let log = names.deployment.log_config(&topic.name, topic.retention, topic.compaction_lag);
+        let log = names.config.log_config(&topic.name, topic.retention, topic.compaction_lag);
         if let Some(other) = log.counted_by() {
             reject(PreloadSetting::Over, other)?;
         }
     }
-    if names.deployment.capacity.0.limits.get(&Limit::DiskSize).is_some_and(|disk| *disk < bytes) {
+    if names.config.capacity.limits.get(&Limit::DiskSize).is_some_and(|disk| *disk < bytes) {
         reject(PreloadSetting::Size, "disk.size")?;
     }
     Ok(())

@@ -1,7 +1,5 @@
 //! `group`: the consumers that read a topic together, and how their application works.
 
-use std::rc::Rc;
-
 use highwater_engine::application::GroupName;
 use highwater_engine::group::GroupConfig;
 use highwater_protocol::KafkaVersion;
@@ -22,9 +20,10 @@ pub(super) fn add_offsets_topic(names: &mut Names) {
         return;
     }
     let min_insync_replicas = super::finish::inherit_min_isr(OFFSETS_TOPIC, names);
-    let deployment = Rc::make_mut(&mut names.deployment);
-    let wanted = &mut deployment.brokers.offsets_replication_factor;
-    *wanted = wanted.or(deployment.kafka.map(|_| REPLICATION_FACTOR));
+    let config = &mut names.config;
+    let default = config.named_release().map(|_| REPLICATION_FACTOR);
+    let wanted = &mut config.broker_settings.offsets_replication_factor;
+    *wanted = wanted.or(default);
     names.topics.push(TopicSetup {
         replication_factor: (names.brokers.len() as u8)
             .clamp(1, wanted.unwrap_or(REPLICATION_FACTOR)),
@@ -77,9 +76,9 @@ fn settings(
         if let Field::Group(_, set) = setting.row().field {
             set(&mut group, value);
         } else if setting == Setting::MaxPollRecords {
-            Rc::make_mut(&mut names.deployment).max_poll_records.insert(name.clone(), value);
+            names.config.max_poll_records.insert(name.clone(), value);
         } else if setting == Setting::IsolationLevel {
-            let levels = &mut Rc::make_mut(&mut names.deployment).isolation_levels.0;
+            let levels = &mut names.config.isolation_levels;
             levels.insert(name.clone(), Encoded::decode(value));
         }
     }
@@ -99,7 +98,7 @@ fn check_support(
     if !kafka.has_transactions() {
         settings.reject(Setting::IsolationLevel, Problem::NotInVersion(kafka))?;
     }
-    let is_classic = group.protocol.0 == GroupProtocol::Classic;
+    let is_classic = group.protocol == GroupProtocol::Classic;
     // Source: `ConsumerConfig.checkUnsupportedConfigsPostProcess`.
     let classic_only =
         [Setting::SessionTimeout, Setting::Assignor].into_iter().filter(|_| !is_classic);

@@ -23,7 +23,7 @@ pub(super) fn command(
     match &mut action {
         HostAction::FillDisk(dir) | HostAction::FailDisk(dir) if cursor.takes_word("dir") => {
             cursor.equals()?;
-            *dir = cursor.number(1, names.deployment.log_dirs.into())? as u8;
+            *dir = cursor.number(1, names.config.log_dirs.into())? as u8;
         }
         HostAction::Limit(limit, value) if !cursor.takes_word("off") => {
             *value = Some(limit_value(*limit, cursor.limit(*limit)?, cursor, names)?)
@@ -95,14 +95,13 @@ pub(super) fn rack(
     spot: Spot<'_>,
     prefix: &str,
 ) -> Parsed<RackId> {
-    let deployment = &names.deployment;
+    let config = &names.config;
     // The `cluster` line has an error of its own.
     let assumed =
-        (names.brokers_known == Known::InPart && deployment.racks.is_empty()).then_some(RackId(0));
-    deployment.rack_named(&spot.text[prefix.len()..]).or(assumed).ok_or_else(|| {
-        let known = deployment
-            .distinct_racks()
-            .map(|(_, name)| Alternative::Name(format!("{prefix}{name}")));
+        (names.brokers_known == Known::InPart && config.racks.is_empty()).then_some(RackId(0));
+    config.rack_named(&spot.text[prefix.len()..]).or(assumed).ok_or_else(|| {
+        let known =
+            config.distinct_racks().map(|(_, name)| Alternative::Name(format!("{prefix}{name}")));
         cursor.fail_at(spot, Problem::UnknownRack).accepting(known.collect())
     })
 }

@@ -1,7 +1,5 @@
 //! The `mirror` statement, and the commands and conditions of a pair.
 
-use std::rc::Rc;
-
 use highwater_engine::Command;
 use highwater_engine::command::PairCommand;
 use highwater_engine::mirror::{Bandwidth, MirrorConfig, Site};
@@ -22,14 +20,15 @@ const SITES: &[(&str, Site)] =
     &[(Site::Source.name(), Site::Source), (Site::Target.name(), Site::Target)];
 
 pub(super) fn setup(cursor: &mut Cursor<'_>, names: &mut Names) -> Parsed<()> {
-    let (line, deployment) = (cursor.line, Rc::make_mut(&mut names.deployment));
+    let (line, config) = (cursor.line, &mut names.config);
     let fail = |problem| Err(ScenarioError::new(line, 1, problem).found(Some("mirror")));
-    if deployment.mirror.0.is_some() {
+    if config.mirror.is_some() {
         return fail(Problem::ThirdCluster);
     }
     // Even after an error here, the script may use the mirror.
-    let mirror = deployment.mirror.0.insert(MirrorConfig::default());
-    if let Some(kafka) = deployment.kafka.filter(|it| !it.has_mirror_maker()) {
+    let release = config.named_release();
+    let mirror = config.mirror.insert(MirrorConfig::default());
+    if let Some(kafka) = release.filter(|it| !it.has_mirror_maker()) {
         return fail(Problem::NotInVersion(kafka));
     }
     let mut settings = Pairs::new(Setting::accepted_by(Scope::Mirror));
@@ -52,7 +51,7 @@ pub(super) fn setup(cursor: &mut Cursor<'_>, names: &mut Names) -> Parsed<()> {
 
 /// A script may name the brokers of the larger cluster. The other one refuses those that it lacks.
 pub(super) fn admit_target_brokers(names: &mut Names) {
-    if let Some(mirror) = names.deployment.mirror.0 {
+    if let Some(mirror) = names.config.mirror {
         names.brokers = with_count(
             &names.brokers,
             names
@@ -69,9 +68,7 @@ pub(super) fn check_supported(
     cursor: &Cursor<'_>,
     names: &Names,
 ) -> Parsed<()> {
-    if names.deployment.mirror.0.is_none()
-        || action.command().is_none_or(Command::works_with_mirror)
-    {
+    if names.config.mirror.is_none() || action.command().is_none_or(Command::works_with_mirror) {
         return Ok(());
     }
     let word = SCRIPT_HEADS.iter().find(|it| it.1 == head).map(|it| it.0);
@@ -85,9 +82,8 @@ impl Names {
     }
 
     pub(super) fn require_mirror(&self, cursor: &Cursor<'_>) -> Parsed<()> {
-        self.deployment
+        self.config
             .mirror
-            .0
             .map(drop)
             .ok_or_else(|| ScenarioError::new(cursor.line, 1, Problem::NoMirror))
     }
@@ -138,7 +134,7 @@ pub(super) fn command(
     let command = match head {
         ScriptHead::Failover => PairCommand::FailOver,
         // An editor offers these words only with a mirror.
-        _ if names.deployment.mirror.0.is_none()
+        _ if names.config.mirror.is_none()
             && cursor
                 .peek_word()
                 .is_none_or(|it| !["mirror", "source", "target"].contains(&it.text)) =>

@@ -38,9 +38,8 @@ mod topic;
 pub use lexer::is_control;
 pub(crate) use notes::without_trailing_notes;
 
-use std::rc::Rc;
-
 use highwater_engine::command::{Command, ProducerCommand};
+use highwater_engine::config::ClusterConfig;
 use highwater_engine::config::{Controllers, Preload};
 use highwater_engine::group::GroupConfig;
 
@@ -132,12 +131,17 @@ pub(crate) fn parse_command(scenario: &Scenario, line: &str) -> Option<Command> 
     names.topics.clone_from(&scenario.topics);
     (names.brokers_known, names.batches_known) = (Known::InPart, Known::InPart);
     names.controllers = Controllers::Five;
-    names.deployment = scenario.deployment.clone();
+    names.config = scenario.config.clone();
     names.has_group = true;
     match actions::read(head, cursor, &mut names).ok()? {
         (Action::Command(command), restriction) if restriction == ALWAYS => Some(command),
         _ => None,
     }
+}
+
+/// The number of characters before a line's comment, if the line can be split into words.
+pub(crate) fn statement_end(line: &str) -> Option<usize> {
+    Some(lexer::split(line, 1).ok()?.end as usize - 1)
 }
 
 /// The first errors of a text, in the order of their places.
@@ -228,11 +232,13 @@ impl ScenarioReader<'_> {
             details: draft.details,
             moment_edits,
             is_own_cluster: draft.is_own_cluster,
-            controllers: self.names.controllers,
-            deployment: self.names.deployment,
+            config: ClusterConfig {
+                controllers: self.names.controllers,
+                group,
+                preloads,
+                ..self.names.config
+            },
             topics: self.names.topics,
-            group,
-            preloads,
             script: self.script,
             ..Scenario::new(&draft.slug?.value, draft.cluster?.value)
         };
@@ -314,11 +320,11 @@ impl ScenarioReader<'_> {
         let is_whole = self.errors.is_empty();
         match &draft.cluster {
             Some(cluster) => {
-                self.names.brokers = cluster.value.brokers.clone();
-                self.names.deployment = cluster.value.deployment();
-                self.names.client = self.names.deployment.client;
-                let kafka = self.names.deployment.kafka.unwrap_or(cluster.value.generation.into());
-                draft.configure(Rc::make_mut(&mut self.names.deployment), kafka, self.errors);
+                self.names.brokers = cluster.value.config.brokers.clone();
+                self.names.config = cluster.value.with_quorum();
+                self.names.client = self.names.config.client;
+                let kafka = self.names.config.kafka;
+                draft.configure(&mut self.names.config, kafka, self.errors);
                 // The default controller can't fail. A script that stops it gets a quorum of one.
                 let stops_c1 = script.iter().any(|(head, cursor)| {
                     *head == ScriptHead::Stop

@@ -5,8 +5,8 @@
 
 use std::rc::Rc;
 
+use highwater_engine::config::ClusterConfig;
 use highwater_engine::config::{Controllers, PartitionId};
-use highwater_engine::deployment::Deployment;
 use highwater_engine::group::CONSUMERS_MAX;
 use highwater_protocol::KafkaVersion;
 use highwater_protocol::client_library::ClientLibrary;
@@ -37,7 +37,7 @@ pub(crate) struct Names {
     pub(crate) brokers: Vec<BrokerId>,
     pub(crate) brokers_known: Known,
     pub(crate) controllers: Controllers,
-    pub(crate) deployment: Rc<Deployment>,
+    pub(crate) config: ClusterConfig,
     /// The library whose defaults the writes have from here on.
     pub(crate) client: Option<ClientLibrary>,
     /// The version after the last `finalize` so far.
@@ -58,7 +58,7 @@ pub(crate) struct Names {
 impl Names {
     /// The release that the cluster has at this point of the script.
     pub(crate) fn kafka(&self) -> Option<KafkaVersion> {
-        self.finalized.or(self.deployment.kafka)
+        self.finalized.or(self.config.named_release())
     }
 
     pub(crate) fn new() -> Names {
@@ -66,7 +66,7 @@ impl Names {
             brokers: Vec::new(),
             brokers_known: Known::All,
             controllers: Controllers::One,
-            deployment: Rc::default(),
+            config: ClusterConfig::default(),
             client: None,
             finalized: None,
             has_group: false,
@@ -95,7 +95,7 @@ impl Names {
     pub(crate) fn broker_names(&self) -> Vec<Alternative> {
         self.brokers
             .iter()
-            .map(|id| Alternative::Name(self.deployment.node_ids.get(*id).to_string()))
+            .map(|id| Alternative::Name(self.config.node_ids.get(*id).to_string()))
             .collect()
     }
 
@@ -126,7 +126,7 @@ impl Names {
     }
 
     pub(crate) fn broker_called(&self, cursor: &Cursor<'_>, spot: Spot<'_>) -> Parsed<BrokerId> {
-        match whole_number(spot.text).ok().and_then(|id| self.deployment.node_ids.find(id)) {
+        match whole_number(spot.text).ok().and_then(|id| self.config.node_ids.find(id)) {
             Some(id) if self.brokers.contains(&id) || self.brokers_known == Known::InPart => Ok(id),
             _ => {
                 let problem = Problem::UnknownBroker;

@@ -115,7 +115,7 @@ pub(super) fn traffic(cursor: &mut Cursor<'_>, names: &Names) -> Parsed<Command>
     let (mut target, mut keys, mut acks, mut retries) = (None, None, None, None);
     let (mut count, mut batch_size, mut record_size) = (None, None, None);
     // Kafka's producer fails every write if a record or a batch does not fit into its buffer.
-    let memory = names.deployment.producer_buffer.0.memory.unwrap_or(BUFFER_MEMORY);
+    let memory = names.config.producer_buffer.memory.unwrap_or(BUFFER_MEMORY);
     let largest = memory.min(Producers::BATCH_SIZE_MAX.into());
     loop {
         if target.is_none() && cursor.takes_word("to") {

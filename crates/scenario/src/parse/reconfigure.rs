@@ -37,7 +37,9 @@ pub(super) fn alter_topic(cursor: &mut Cursor<'_>, names: &Names) -> Parsed<Comm
     while cursor.peek_word().is_some_and(|spot| !ends(spot.text))
         && let Some(setting) = settings.next(cursor)?
     {
-        if let Some(kafka) = names.deployment.kafka.filter(|kafka| !(setting.row().is_in)(*kafka)) {
+        if let Some(kafka) =
+            names.config.named_release().filter(|kafka| !(setting.row().is_in)(*kafka))
+        {
             settings.reject(setting, Problem::NotInVersion(kafka))?;
         }
         let change = match (setting, setting.row().field) {
@@ -51,7 +53,7 @@ pub(super) fn alter_topic(cursor: &mut Cursor<'_>, names: &Names) -> Parsed<Comm
             _ => TopicChange::RecoveryStrategy(cursor.value_as(setting)?),
         };
         if matches!(change, TopicChange::Log(LogSetting::FlushMs, time) if time != NEVER)
-            && names.deployment.brokers.flush_scheduler_interval.is_none()
+            && names.config.broker_settings.flush_scheduler_interval.is_none()
         {
             let scheduler = Setting::FlushSchedulerInterval.row().text;
             settings.reject(setting, Problem::NeedsSetting { setting: scheduler })?;

@@ -5,7 +5,7 @@
 
 use std::rc::Rc;
 
-use highwater_engine::deployment::Deployment;
+use highwater_engine::config::ClusterConfig;
 use highwater_engine::table::SmallMap;
 use highwater_protocol::KafkaVersion;
 use highwater_protocol::lag::Millis;
@@ -221,7 +221,7 @@ impl<'t> Draft<'t> {
     /// Puts the settings of brokers and of the producer from the `set` lines into a deployment, and reports those that its version lacks.
     pub(crate) fn configure(
         &self,
-        deployment: &mut Deployment,
+        config: &mut ClusterConfig,
         kafka: KafkaVersion,
         errors: &mut Vec<ScenarioError>,
     ) {
@@ -237,7 +237,7 @@ impl<'t> Draft<'t> {
                 continue;
             };
             let problem = match &self.cluster {
-                Some(cluster) if get(deployment) != get(&Deployment::default()) => {
+                Some(cluster) if get(config) != get(&ClusterConfig::default()) => {
                     Some(Problem::Repeated { before: cluster.line })
                 }
                 _ => (!(row.is_in)(kafka)).then_some(Problem::NotInVersion(kafka)),
@@ -245,7 +245,7 @@ impl<'t> Draft<'t> {
             errors.extend(
                 problem.map(|it| ScenarioError::new(given.line, 1, it).found(Some(row.text))),
             );
-            set(deployment, given.value.encode_long());
+            set(config, given.value.encode_long());
         }
     }
 

@@ -69,7 +69,11 @@ impl Recording {
 
     /// Steps up to a place, as long as the run is live.
     pub(crate) fn extend_to(&mut self, place: Place) {
-        while !place.is_recorded(self) && self.is_live() && !self.is_full() && self.proceed_unasked() {}
+        while !place.is_recorded(self)
+            && self.is_live()
+            && !self.is_full()
+            && self.proceed_unasked()
+        {}
     }
 
     /// Lets so much time pass, with what happens in it.

@@ -139,16 +139,13 @@ impl<'a> Binder<'a> {
 
     /// The dedicated controllers in the racks that the next selector names. They share the fate of its brokers.
     fn rack_controllers(&self) -> BrokerList {
-        let (deployment, config) = (self.cluster.deployment(), self.cluster.config());
+        let config = self.cluster.config();
         let named = self.selectors.as_slice().first().map_or(&[][..], |it| &it.include);
-        let dedicated = config
-            .controllers
-            .voters()
-            .iter()
-            .filter(|id| deployment.broker_of(config, *id).is_none());
+        let dedicated =
+            config.controllers.voters().iter().filter(|id| config.broker_of(*id).is_none());
         dedicated
             .filter(|id| {
-                deployment
+                config
                     .rack_of_controller(*id)
                     .is_some_and(|rack| named.contains(&BrokerRef::Rack(rack)))
             })

@@ -6,10 +6,8 @@ use highwater_engine::Cluster;
 use highwater_engine::application::{ApplicationCommand, Safeguard, TopicChange};
 use highwater_engine::command::{Command, ProducerCommand};
 use highwater_engine::config::{ClusterConfig, TopicConfig};
-use highwater_engine::deployment::Deployment;
 use highwater_engine::group::GroupConfig;
 use highwater_engine::start::ConfigError;
-use highwater_engine::table::Rare;
 use highwater_protocol::client_library::ClientLibrary;
 use highwater_protocol::control::BrokerRegistration;
 use highwater_protocol::control::random::MockRandom;
@@ -24,29 +22,26 @@ use crate::budget::REPLICAS_MAX;
 use crate::model::Scenario;
 use crate::script::{Action, OFFSETS_TOPIC, TopicSetup, round_robin};
 
-/// The most records that one fetch brings for one partition.
-const FETCH_RECORDS_MAX: u32 = 1_000;
-
 impl Scenario {
     /// The value of each setting that a script can ask for with `in`, under these settings.
     #[doc(hidden)]
     #[must_use]
     pub fn effective_settings(&self, settings: &Settings) -> Settings {
-        let (config, deployment) = (settings.config(self), settings.deployment(self));
+        let config = settings.config(self);
         let own = |setting: Setting| match setting.row().field {
-            Field::Deployment(get, _) => Some(get(&deployment)),
-            Field::Group(get, _) => get(config.group.0.as_ref()?),
-            Field::Mirror(get, _) => get(deployment.mirror.0.as_ref()?),
+            Field::Cluster(get, _) => Some(get(&config)),
+            Field::Group(get, _) => get(config.group.as_ref()?),
+            Field::Mirror(get, _) => get(config.mirror.as_ref()?),
             Field::Log(LogSetting::RemoteStorage) => {
-                deployment.tiering.0.values().map(|tiering| tiering.is_enabled.encode()).max()
+                config.tiering.values().map(|tiering| tiering.is_enabled.encode()).max()
             }
             Field::Safeguard(which) => Some(self.first_value_of(which).encode()),
-            Field::Other if setting == Setting::Client => deployment.client.map(Encoded::encode),
+            Field::Other if setting == Setting::Client => config.client.map(Encoded::encode),
             Field::Other if setting == Setting::IsolationLevel => {
-                config.group.0.map(|_| deployment.isolation_level(&None).encode())
+                config.group.map(|_| config.isolation_level(&None).encode())
             }
             Field::Other if setting == Setting::MaxPollRecords => {
-                config.group.0.map(|_| deployment.poll_limit(&None))
+                config.group.map(|_| config.poll_limit(&None))
             }
             Field::Config(..)
             | Field::Log(_)
@@ -63,7 +58,7 @@ impl Scenario {
             .with_replication_factor(topic.and_then(count))
             .with_min_insync_replicas(topic.map(|topic| topic.min_insync_replicas))
             .with_unclean(topic.map(|topic| config.unclean(topic)))
-            .with_acks(Some(deployment.client.map_or(Acks::All, |client| client.defaults().acks)));
+            .with_acks(Some(config.client.map_or(Acks::All, |client| client.defaults().acks)));
         settings.over(&own).with_kafka(settings.kafka(self))
     }
 
@@ -85,7 +80,7 @@ impl Settings {
     /// # Errors
     /// A [`ConfigError`] for a scenario that does not fit. One that was parsed always does.
     pub fn start(&self, scenario: &Scenario) -> Result<Cluster, ConfigError> {
-        Cluster::deploy(self.config(scenario), self.deployment(scenario))
+        Cluster::start(self.config(scenario))
     }
 }
 
@@ -104,48 +99,46 @@ impl Settings {
         .with_replica_lag_time_max(self.replica_lag_time_max().and(Some(lag)))
     }
 
-    /// How the scenario's cluster is deployed under these settings.
-    pub(crate) fn deployment(&self, scenario: &Scenario) -> Rc<Deployment> {
-        let mut deployment = Rc::clone(&scenario.deployment);
+    /// The scenario's configuration with the settings that need no topic or broker to be placed.
+    fn without_topics(&self, scenario: &Scenario) -> ClusterConfig {
+        let mut config = scenario.config.clone();
         for (setting, value) in self.iter() {
-            if let Field::Deployment(_, set) = setting.row().field {
-                set(Rc::make_mut(&mut deployment), value);
+            if let Field::Cluster(_, set) = setting.row().field {
+                set(&mut config, value);
             } else if let (Field::Mirror(_, set), Some(mut mirror)) =
-                (setting.row().field, deployment.mirror.0)
+                (setting.row().field, config.mirror)
             {
                 set(&mut mirror, value);
-                Rc::make_mut(&mut deployment).mirror.0 = Some(mirror);
+                config.mirror = Some(mirror);
             }
         }
         let kafka = self.kafka(scenario);
-        if kafka != scenario.kafka() && kafka.release().or(scenario.kafka().release()).is_some() {
-            Rc::make_mut(&mut deployment).kafka = kafka.release().map(|_| kafka);
-        }
+        config.kafka = kafka;
         // A minimum of the topic's own would survive finalizing, and make any other value look safe.
         if let Some(minimum) = self.min_insync_replicas().filter(|_| kafka.older_level().is_some())
             && scenario.topics.first().is_some_and(|topic| {
-                deployment.inherits_min_isr(&topic.name, topic.min_insync_replicas)
+                config.inherits_min_isr(&topic.name, topic.min_insync_replicas)
             })
         {
-            Rc::make_mut(&mut deployment).min_insync_replicas = minimum;
+            config.min_insync_replicas = minimum;
         }
-        if scenario.is_own_cluster && !deployment.capacity.0.preloads.is_empty() {
-            Rc::make_mut(&mut deployment).capacity.0.has_read_preloads.0 = true;
+        if scenario.is_own_cluster && !config.capacity.preloads.is_empty() {
+            config.capacity.has_read_preloads = true;
         }
         if scenario.limits_slow_traffic() {
-            Rc::make_mut(&mut deployment).capacity.0.sizes_all_traffic.0 = true;
+            config.capacity.sizes_all_traffic = true;
         }
         if scenario.kept_timings.contains(&Setting::NetworkDelay) && scenario.has_sizes() {
-            Rc::make_mut(&mut deployment).capacity.0.is_delay_chosen = true;
+            config.capacity.is_delay_chosen = true;
         }
         if scenario.topics.iter().any(|it| it.is_created_later()) {
-            Rc::make_mut(&mut deployment).creates_topics.0 = true;
+            config.creates_topics = true;
         }
         if !kafka.has_group_offset_sync()
-            && let Some(mut mirror) = deployment.mirror.0
+            && let Some(mut mirror) = config.mirror
         {
             mirror.settings.syncs_group_offsets = false;
-            Rc::make_mut(&mut deployment).mirror.0 = Some(mirror);
+            config.mirror = Some(mirror);
         }
         // A release without tiered storage plays without it; see `Settings::unsupported`.
         let tiers = if kafka.has_tiered_storage() {
@@ -159,32 +152,22 @@ impl Settings {
                 .iter()
                 .filter(|it| *it.name != *OFFSETS_TOPIC && !it.retention.policy.compacts())
             {
-                Rc::make_mut(&mut deployment)
-                    .tiering
-                    .0
-                    .entry(Rc::clone(&topic.name))
-                    .or_default()
-                    .is_enabled = true;
+                config.tiering.entry(Rc::clone(&topic.name)).or_default().is_enabled = true;
             }
-        } else if tiers == Some(false) && deployment.has_tiered_topics() {
-            Rc::make_mut(&mut deployment)
-                .tiering
-                .0
-                .values_mut()
-                .for_each(|it| it.is_enabled = false);
+        } else if tiers == Some(false) && config.has_tiered_topics() {
+            config.tiering.values_mut().for_each(|it| it.is_enabled = false);
         }
         if let Some(level) = self.get(Setting::IsolationLevel) {
-            Rc::make_mut(&mut deployment).isolation_levels.0.insert(None, Encoded::decode(level));
+            config.isolation_levels.insert(None, Encoded::decode(level));
         }
         if let Some(records) = self.get(Setting::MaxPollRecords) {
-            Rc::make_mut(&mut deployment).max_poll_records.insert(None, records);
+            config.max_poll_records.insert(None, records);
         }
         if self.client().is_some() || scenario.names_client() {
-            let deployment = Rc::make_mut(&mut deployment);
-            deployment.client = self.client().or(deployment.client);
-            deployment.producer_timeouts = scenario.producer_timeouts();
+            config.client = self.client().or(config.client);
+            config.producer_timeouts = scenario.producer_timeouts();
         }
-        deployment
+        config
     }
 
     /// A group with these settings.
@@ -207,13 +190,13 @@ impl Settings {
     #[must_use]
     pub fn config(&self, scenario: &Scenario) -> ClusterConfig {
         let brokers = match self.brokers() {
-            Some(count) => with_count(&scenario.brokers, usize::from(count)),
+            Some(count) => with_count(&scenario.config.brokers, usize::from(count)),
             None => {
                 let needed = usize::from(self.replication_factor().unwrap_or(0));
-                if needed > scenario.brokers.len() {
-                    with_count(&scenario.brokers, needed)
+                if needed > scenario.config.brokers.len() {
+                    with_count(&scenario.config.brokers, needed)
                 } else {
-                    scenario.brokers.clone()
+                    scenario.config.brokers.clone()
                 }
             }
         };
@@ -234,35 +217,32 @@ impl Settings {
         let mut random = scenario
             .placement
             .map_or(MockRandom::of_kafka_tests(), |seed| MockRandom(u64::from(seed)));
-        let deployment = scenario.deployment();
-        let placement = scenario.placement.is_some() || !deployment.racks.is_empty();
+        let config = &ClusterConfig { brokers: brokers.clone(), ..scenario.config.clone() };
+        let placement = scenario.placement.is_some() || !config.racks.is_empty();
         let partitions: usize = scenario.topics.iter().map(|topic| topic.assignments.len()).sum();
         let most = (REPLICAS_MAX / partitions.max(1)).min(usize::from(u8::MAX)) as u8;
         let factor = self.replication_factor().map(|wanted| wanted.min(most));
         ClusterConfig {
-            generation: kafka.generation(),
             topics: scenario
                 .topics
                 .iter()
                 .map(|topic| {
                     let random = placement.then_some(&mut random);
-                    let offsets_factor = deployment.brokers.offsets_replication_factor;
+                    let offsets_factor = config.broker_settings.offsets_replication_factor;
                     // A generation assumes that the reader's topic settings hold for the offsets topic as well.
                     let is_apart = scenario.kafka().release().is_some() || offsets_factor.is_some();
                     if is_apart && *topic.name == *OFFSETS_TOPIC {
-                        Settings::NONE.topic(topic, offsets_factor, &brokers, deployment, random)
+                        Settings::NONE.topic(topic, offsets_factor, config, random)
                     } else {
-                        self.topic(topic, factor, &brokers, deployment, random)
+                        self.topic(topic, factor, config, random)
                     }
                 })
                 .collect(),
             brokers,
-            preloads: scenario.preloads.clone(),
             timings,
-            fetch_records_max: FETCH_RECORDS_MAX,
             placement_seed: random.0,
-            controllers: scenario.controllers,
-            group: Rare(scenario.group.map(|group| self.group(group))),
+            group: scenario.config.group.map(|group| self.group(group)),
+            ..self.without_topics(scenario)
         }
     }
 
@@ -270,11 +250,10 @@ impl Settings {
         &self,
         topic: &TopicSetup,
         factor: Option<u8>,
-        brokers: &[BrokerId],
-        deployment: &Deployment,
+        config: &ClusterConfig,
         random: Option<&mut MockRandom>,
     ) -> TopicConfig {
-        let mut topic = topic.clone();
+        let (mut topic, brokers) = (topic.clone(), &config.brokers);
         for (setting, value) in self.iter() {
             if let Field::Topic(_, set) = setting.row().field {
                 set(&mut topic, value);
@@ -290,7 +269,7 @@ impl Settings {
                 assignments: Vec::new(),
             };
             let registered = |id: &BrokerId| BrokerRegistration {
-                rack: deployment.rack_of_broker(brokers, *id),
+                rack: config.rack_of_broker(*id),
                 ..BrokerRegistration::active(*id, BrokerEpoch(0))
             };
             let surroundings = TopicSurroundings {
@@ -316,8 +295,8 @@ impl Settings {
             assignments: assignments.collect(),
             min_insync_replicas: topic.min_insync_replicas.max(1),
             unclean: topic.unclean,
-            retention: Rare(topic.retention),
-            compaction_lag: Rare(topic.compaction_lag),
+            retention: topic.retention,
+            compaction_lag: topic.compaction_lag,
         }
     }
 

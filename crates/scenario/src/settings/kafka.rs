@@ -53,7 +53,7 @@ pub(crate) fn unsupported_in_group(
     kafka: KafkaVersion,
 ) -> impl Iterator<Item = Setting> + use<> {
     let supported = group.in_release(kafka);
-    let is_classic = group.protocol.0 == GroupProtocol::Classic;
+    let is_classic = group.protocol == GroupProtocol::Classic;
     let all = [
         (Setting::StaticMembership, supported.is_static == group.is_static),
         (Setting::Assignor, supported.assignor == group.assignor),
@@ -151,7 +151,7 @@ impl Settings {
     #[must_use]
     pub fn unsupported(&self, scenario: &Scenario) -> Vec<String> {
         let kafka = self.kafka(scenario);
-        let group = self.config(scenario).group.0.filter(|_| kafka.release().is_some());
+        let group = self.config(scenario).group.filter(|_| kafka.release().is_some());
         let settings = group.iter().flat_map(|group| unsupported_in_group(group, kafka));
         let text = |setting: Setting| {
             let value = scenario.effective_settings(self).get(setting)?;
@@ -159,10 +159,10 @@ impl Settings {
         };
         let is_tiered = self
             .get(Setting::RemoteStorage)
-            .map_or(scenario.deployment().has_tiered_topics(), bool::decode);
+            .map_or(scenario.config().has_tiered_topics(), bool::decode);
         let tiers = (is_tiered && !kafka.has_tiered_storage())
             .then(|| format!("{}=true", Setting::RemoteStorage.row().name));
-        let syncs_offsets = scenario.deployment().mirror.0.is_some_and(|mirror| {
+        let syncs_offsets = scenario.config().mirror.is_some_and(|mirror| {
             self.get(Setting::SyncGroupOffsets)
                 .map_or(mirror.settings.syncs_group_offsets, bool::decode)
         });

@@ -21,7 +21,7 @@ impl Settings {
     /// As [`Settings::start`], with the target if the scenario has a mirror.
     pub fn start_clusters(&self, scenario: &Scenario) -> Result<Clusters, ConfigError> {
         let source = self.start(scenario)?;
-        let Some(mirror) = source.deployment().mirror.0 else { return Ok(source.into()) };
+        let Some(mirror) = source.config().mirror else { return Ok(source.into()) };
         Ok(Clusters::mirrored(
             source,
             Settings::NONE.start(&self.target(scenario, &mirror))?,
@@ -35,10 +35,10 @@ impl Settings {
         let mut target = with_settings(scenario, self).with_script(Vec::new());
         let brokers = mirror
             .brokers
-            .unwrap_or(scenario.brokers.len() as u8)
+            .unwrap_or(scenario.config.brokers.len() as u8)
             .max(mirror.settings.replication_factor);
-        target.brokers = with_count(&scenario.brokers, brokers.into());
-        target.group = target.group.map(|it| GroupConfig { consumers: 0, ..it });
+        target.config.brokers = with_count(&scenario.config.brokers, brokers.into());
+        target.config.group = target.config.group.map(|it| GroupConfig { consumers: 0, ..it });
         let unclean = Some(mirror.unclean).filter(|it| {
             (*it == UncleanElection::Enabled) != target.kafka().unclean_election_default()
         });
@@ -57,13 +57,12 @@ impl Settings {
                 );
             }
         }
-        let deployment = Rc::make_mut(&mut target.deployment);
-        (deployment.mirror.0, deployment.min_insync_replicas) = (None, mirror.min_insync_replicas);
-        deployment.inheriting_topics =
-            target.topics.iter().map(|it| Rc::clone(&it.name)).insert_all();
-        rename(&mut deployment.flush_policies, mirror);
-        rename(&mut deployment.capacity.0.topics, mirror);
-        rename(&mut deployment.tiering.0, mirror);
+        let config = &mut target.config;
+        (config.mirror, config.min_insync_replicas) = (None, mirror.min_insync_replicas);
+        config.inheriting_topics = target.topics.iter().map(|it| Rc::clone(&it.name)).insert_all();
+        rename(&mut config.flush_policies, mirror);
+        rename(&mut config.capacity.topics, mirror);
+        rename(&mut config.tiering, mirror);
         target
     }
 }

@@ -2,8 +2,8 @@
 
 use highwater_engine::application::Safeguard;
 use highwater_engine::capacity::Limit;
+use highwater_engine::config::ClusterConfig;
 use highwater_engine::config::Timings;
-use highwater_engine::deployment::Deployment;
 use highwater_engine::group::GroupConfig;
 use highwater_engine::mirror::MirrorConfig;
 use highwater_protocol::lag::Millis;
@@ -94,9 +94,9 @@ pub enum Kind {
 /// Where the engine reads a setting.
 #[derive(Clone, Copy)]
 pub(crate) enum Field {
-    Deployment(fn(&Deployment) -> u32, fn(&mut Deployment, u32)),
+    Cluster(fn(&ClusterConfig) -> u32, fn(&mut ClusterConfig, u32)),
     /// Both `cluster` and `set` accept it.
-    Config(fn(&Deployment) -> Option<i64>, fn(&mut Deployment, i64)),
+    Config(fn(&ClusterConfig) -> Option<i64>, fn(&mut ClusterConfig, i64)),
     /// Both `topic` and `set TOPIC` accept it.
     Log(LogSetting),
     Timing(fn(&Timings) -> Millis, fn(&mut Timings, Millis)),

@@ -4,8 +4,8 @@
 
 use highwater_engine::application::Safeguard;
 use highwater_engine::capacity::Limit;
+use highwater_engine::config::LOG_DIRS_MAX;
 use highwater_engine::consumer::LogEdge;
-use highwater_engine::deployment::LOG_DIRS_MAX;
 use highwater_engine::ledger::RECORDS_MAX;
 use highwater_protocol::KafkaVersion;
 use highwater_protocol::bandwidth::{self, FETCH_MAX};
@@ -69,8 +69,8 @@ macro_rules! settings {
 
 /// A setting that is a field of the engine's configuration: `field!(Group.workers)`.
 macro_rules! field {
-    (Deployment $(.$path:tt)+) => {
-        Field::Deployment(|it| it$(.$path)+.encode(), |it, value| it$(.$path)+ = Encoded::decode(value))
+    (Cluster $(.$path:tt)+) => {
+        Field::Cluster(|it| it$(.$path)+.encode(), |it, value| it$(.$path)+ = Encoded::decode(value))
     };
     (Config $(.$path:tt)+?) => {
         Field::Config(|config| config$(.$path)+.map(Encoded::encode_long), |config, value| config$(.$path)+ = Some(Encoded::decode_long(value)))
@@ -142,16 +142,16 @@ settings! {
     ProcessRoles: cluster("process.roles", List("broker,controller"), Field::Other).default(Value("broker"));
     Racks: cluster("broker.rack", List("a,b,c"), Field::Other);
     ControllerRacks: cluster("controller.rack", List("a,b,c"), Field::Other);
-    RackDelay: cluster("rack.delay.ms", Number(0, RACK_DELAY_MAX), field!(Deployment.rack_delay.0));
-    LogDirs: cluster("log.dirs", Number(1, LOG_DIRS_MAX as u32), field!(Deployment.log_dirs));
+    RackDelay: cluster("rack.delay.ms", Number(0, RACK_DELAY_MAX), field!(Cluster.rack_delay));
+    LogDirs: cluster("log.dirs", Number(1, LOG_DIRS_MAX as u32), field!(Cluster.log_dirs));
     NetworkSpeed: cluster("network.speed", List("125MB/s"), Field::Limit(Limit::NetworkSpeed));
     DiskSpeed: cluster("disk.speed", List("250MB/s"), Field::Limit(Limit::DiskSpeed));
     DiskSize: cluster("disk.size", List("2TB"), Field::Limit(Limit::DiskSize));
-    ClusterMinInsyncReplicas: cluster("min.insync.replicas", COUNT, field!(Deployment.min_insync_replicas));
-    AutoLeaderRebalance: cluster("auto.leader.rebalance.enable", Boolean, field!(Deployment.auto_leader_rebalance))
+    ClusterMinInsyncReplicas: cluster("min.insync.replicas", COUNT, field!(Cluster.min_insync_replicas));
+    AutoLeaderRebalance: cluster("auto.leader.rebalance.enable", Boolean, field!(Cluster.auto_leader_rebalance))
         .only_in(KafkaVersion::has_preferred_task);
     Client: cluster("client", Words(&ClientLibrary::NAMES), Field::Other).compared().flag("client").option("client");
-    FastForward: cluster("fast.forward", Words(&["full", "basic", "off"]), field!(Deployment.capacity.0.fast_forward))
+    FastForward: cluster("fast.forward", Words(&["full", "basic", "off"]), field!(Cluster.capacity.fast_forward))
         .in_link("fast.forward");
     Placement: cluster("placement", Number(0, 1_000_000), Field::Other);
 
@@ -199,49 +199,49 @@ settings! {
     RequestTimeout: timing!("request.timeout.ms", request_timeout);
     RetryBackoff: timing!("retry.backoff.ms", retry_backoff);
     DeliveryTimeout: timing!("delivery.timeout.ms", delivery_timeout);
-    BufferMemory: config("buffer.memory", Bytes(16_384), field!(Config.producer_buffer.0.memory?))
+    BufferMemory: config("buffer.memory", Bytes(16_384), field!(Config.producer_buffer.memory?))
         .default(Release(|_| BUFFER_MEMORY.encode()));
-    MaxBlock: config("max.block.ms", MS_OR_ZERO, field!(Config.producer_buffer.0.max_block?))
+    MaxBlock: config("max.block.ms", MS_OR_ZERO, field!(Config.producer_buffer.max_block?))
         .default(Release(|_| MAX_BLOCK.encode()));
-    MetadataRecovery: config("metadata.recovery.strategy", Words(&["none", "rebootstrap"]), field!(Config.producer_buffer.0.rebootstraps?))
+    MetadataRecovery: config("metadata.recovery.strategy", Words(&["none", "rebootstrap"]), field!(Config.producer_buffer.rebootstraps?))
         .default(Release(|kafka| kafka.rebootstraps_by_default().encode())).only_in(KafkaVersion::has_rebootstrap);
     TransactionTimeout: timing!("transaction.timeout.ms", transaction_timeout);
     Boot: timing!("boot.ms", boot, DELAY);
     RestartPause: timing!("restart.pause.ms", restart_pause, DELAY);
-    RegistrationTimeout: config("initial.broker.registration.timeout.ms", MS, field!(Config.brokers.registration_timeout))
+    RegistrationTimeout: config("initial.broker.registration.timeout.ms", MS, field!(Config.broker_settings.registration_timeout))
         .only_in(|kafka| !kafka.uses_zookeeper());
-    LogDirFailureTimeout: config("log.dir.failure.timeout.ms", Long(1), field!(Config.brokers.log_dir_failure_timeout))
+    LogDirFailureTimeout: config("log.dir.failure.timeout.ms", Long(1), field!(Config.broker_settings.log_dir_failure_timeout))
         .only_in(KafkaVersion::has_log_dir_report_timeout);
-    Writeback: config("writeback", Boolean, field!(Config.brokers.has_writeback)).only_in(KafkaVersion::has_writeback);
-    FlushSchedulerInterval: config("log.flush.scheduler.interval.ms", Long(1), field!(Config.brokers.flush_scheduler_interval?));
-    RetentionCheckInterval: config("log.retention.check.interval.ms", Long(1), field!(Config.brokers.retention_check_interval.0?))
+    Writeback: config("writeback", Boolean, field!(Config.broker_settings.has_writeback)).only_in(KafkaVersion::has_writeback);
+    FlushSchedulerInterval: config("log.flush.scheduler.interval.ms", Long(1), field!(Config.broker_settings.flush_scheduler_interval?));
+    RetentionCheckInterval: config("log.retention.check.interval.ms", Long(1), field!(Config.broker_settings.retention_check_interval?))
         .default(Release(|_| CHECK_INTERVAL.encode()));
-    InitialTaskDelay: config("log.initial.task.delay.ms", Long(0), field!(Config.brokers.initial_task_delay.0?))
+    InitialTaskDelay: config("log.initial.task.delay.ms", Long(0), field!(Config.broker_settings.initial_task_delay?))
         .default(Release(|_| FIRST_CHECK.encode()));
-    RemoteLogTaskInterval: config("remote.log.manager.task.interval.ms", Long(1), field!(Config.brokers.remote_log_task_interval.0?))
+    RemoteLogTaskInterval: config("remote.log.manager.task.interval.ms", Long(1), field!(Config.broker_settings.remote_log_task_interval?))
         .default(Release(|_| TASK_INTERVAL.encode())).only_in(KafkaVersion::has_tiered_storage);
-    LastTieredOffset: config("follower.fetch.last.tiered.offset.enable", Boolean, field!(Config.brokers.fetches_last_tiered_offset.0))
+    LastTieredOffset: config("follower.fetch.last.tiered.offset.enable", Boolean, field!(Config.broker_settings.fetches_last_tiered_offset))
         .only_in(KafkaVersion::has_last_tiered_offset);
-    SegmentDeleteDelay: config("log.segment.delete.delay.ms", Long(0), field!(Config.brokers.segment_delete_delay.0?))
+    SegmentDeleteDelay: config("log.segment.delete.delay.ms", Long(0), field!(Config.broker_settings.segment_delete_delay?))
         .default(Release(|_| DELETE_DELAY.encode()));
-    ReplicaFetchMaxBytes: config("replica.fetch.max.bytes", FETCH_SIZE, field!(Config.brokers.fetch_sizes.0.partition?))
+    ReplicaFetchMaxBytes: config("replica.fetch.max.bytes", FETCH_SIZE, field!(Config.broker_settings.fetch_sizes.partition?))
         .default(Release(|_| FETCH_MAX));
-    ReplicaSocketBuffer: config("replica.socket.receive.buffer.bytes", SOCKET_BUFFER, field!(Config.brokers.fetch_sizes.0.socket?))
+    ReplicaSocketBuffer: config("replica.socket.receive.buffer.bytes", SOCKET_BUFFER, field!(Config.broker_settings.fetch_sizes.socket?))
         .default(Release(|_| bandwidth::SOCKET_BUFFER));
-    OffsetsReplicationFactor: config("offsets.topic.replication.factor", COUNT, field!(Config.brokers.offsets_replication_factor?))
+    OffsetsReplicationFactor: config("offsets.topic.replication.factor", COUNT, field!(Config.broker_settings.offsets_replication_factor?))
         .default(Release(|_| REPLICATION_FACTOR.into()));
-    OffsetsRetention: config("offsets.retention.minutes", Number(1, INT_MAX), field!(Config.brokers.offsets_retention_minutes?))
+    OffsetsRetention: config("offsets.retention.minutes", Number(1, INT_MAX), field!(Config.broker_settings.offsets_retention_minutes?))
         .default(Release(default_offsets_retention_minutes));
-    OffsetsRetentionCheckInterval: config("offsets.retention.check.interval.ms", Long(1), field!(Config.brokers.offsets_retention_check_interval));
-    TransactionReplicationFactor: config("transaction.state.log.replication.factor", COUNT, field!(Config.brokers.transaction_replication_factor?))
+    OffsetsRetentionCheckInterval: config("offsets.retention.check.interval.ms", Long(1), field!(Config.broker_settings.offsets_retention_check_interval));
+    TransactionReplicationFactor: config("transaction.state.log.replication.factor", COUNT, field!(Config.broker_settings.transaction_replication_factor?))
         .default(Release(|_| REPLICATION_FACTOR.into())).only_in(KafkaVersion::has_transactions);
-    TransactionMinIsr: config("transaction.state.log.min.isr", COUNT, field!(Config.brokers.transaction_min_isr?))
+    TransactionMinIsr: config("transaction.state.log.min.isr", COUNT, field!(Config.broker_settings.transaction_min_isr?))
         .default(Release(|_| TRANSACTION_MIN_ISR.into())).only_in(KafkaVersion::has_transactions);
-    MinSessionTimeout: config("group.min.session.timeout.ms", MS_OR_ZERO, field!(Config.brokers.min_session_timeout?))
+    MinSessionTimeout: config("group.min.session.timeout.ms", MS_OR_ZERO, field!(Config.broker_settings.min_session_timeout?))
         .default(Release(|_| MIN_SESSION_TIMEOUT.encode()));
-    MaxSessionTimeout: config("group.max.session.timeout.ms", MS, field!(Config.brokers.max_session_timeout?))
+    MaxSessionTimeout: config("group.max.session.timeout.ms", MS, field!(Config.broker_settings.max_session_timeout?))
         .default(Release(|kafka| max_session_timeout(kafka).encode()));
-    ConsumerSessionTimeout: config("group.consumer.session.timeout.ms", MS, field!(Config.brokers.consumer_session_timeout?))
+    ConsumerSessionTimeout: config("group.consumer.session.timeout.ms", MS, field!(Config.broker_settings.consumer_session_timeout?))
         .default(Release(|_| CONSUMER_SESSION_TIMEOUT.encode())).only_in(|kafka| kafka.finalize(None).unwrap_or(kafka).has_group_shares());
 
     Consumers: group("consumers", Words(&["0", "1", "2", "3", "4", "5", "6", "7", "8"]), field!(Group.consumers))
@@ -251,20 +251,20 @@ settings! {
     Assignor: group("partition.assignment.strategy", Words(&["range", "sticky", "cooperative-sticky"]), field!(Group.assignor))
         .compared();
     AutoOffsetReset: group("auto.offset.reset", Words(&["latest", "earliest", "none"]), Field::Group(
-        |group| Some(if group.never_resets.0 { 2 } else { (group.reset == LogEdge::Earliest).into() }),
+        |group| Some(if group.never_resets { 2 } else { (group.reset == LogEdge::Earliest).into() }),
         |group, value| {
             group.reset = if value == 1 { LogEdge::Earliest } else { LogEdge::Latest };
-            group.never_resets.0 = value == 2;
+            group.never_resets = value == 2;
         },
     )).compared();
-    GroupProtocol: group("group.protocol", Words(&["classic", "consumer"]), field!(Group.protocol.0)).compared();
-    DeadLetter: group("dead-letter", Boolean, field!(Group.poison.0.is_put_aside)).compared();
+    GroupProtocol: group("group.protocol", Words(&["classic", "consumer"]), field!(Group.protocol)).compared();
+    DeadLetter: group("dead-letter", Boolean, field!(Group.poison.is_put_aside)).compared();
     ProcessingTime: group("each", Duration, field!(Group.each));
     FirstProcessingTime: group("first", Duration, field!(Group.first?));
     Workers: group("workers", Number(1, 100), field!(Group.workers));
     Queue: group("queue", Number(1, MOST_QUEUED), field!(Group.queue?));
-    FailingOffset: group("fails", Number(0, MOST_QUEUED), field!(Group.poison.0.at?));
-    ProcessingRetries: group("retries", Number(0, 1_000), field!(Group.poison.0.retries));
+    FailingOffset: group("fails", Number(0, MOST_QUEUED), field!(Group.poison.at?));
+    ProcessingRetries: group("retries", Number(0, 1_000), field!(Group.poison.retries));
     SessionTimeout: group("session.timeout.ms", MS, field!(Group.session_timeout));
     MaxPollInterval: group("max.poll.interval.ms", MS, field!(Group.max_poll_interval));
     MaxPollRecords: group("max.poll.records", Number(1, INT_MAX), Field::Other)

@@ -2,8 +2,8 @@
 
 use highwater_engine::PartitionId;
 use highwater_engine::capacity::FastForward;
+use highwater_engine::config::ClusterConfig;
 use highwater_engine::config::Timings;
-use highwater_engine::deployment::Deployment;
 use highwater_engine::group::{CommitTime, GroupConfig};
 use highwater_engine::mirror::{MirrorConfig, Site};
 use highwater_input::units::{exact_size, parse_size};
@@ -169,12 +169,12 @@ impl Row {
             (Fallback::Value(text), _) => return Some(text.to_owned()),
             (Fallback::Required, _) | (Fallback::Engine, Field::Other) => None,
             (Fallback::Release(default), _) => Some(default(kafka)),
-            (Fallback::Engine, Field::Deployment(get, _)) => Some(get(&Deployment::default())),
+            (Fallback::Engine, Field::Cluster(get, _)) => Some(get(&ClusterConfig::default())),
             (Fallback::Engine, Field::Timing(get, _)) => {
                 Some(get(&Timings::defaults_in(kafka)).encode())
             }
             (Fallback::Engine, Field::Config(get, _)) => {
-                return get(&Deployment::default()).map(|value| self.write_long(value));
+                return get(&ClusterConfig::default()).map(|value| self.write_long(value));
             }
             (Fallback::Engine, Field::Log(_) | Field::Limit(_)) => None,
             (Fallback::Engine, Field::Mirror(get, _)) => get(&MirrorConfig::default()),

@@ -90,9 +90,9 @@ impl Timeline {
                 }
             }
         }
-        let (scenario, deployment) = (self.model(), self.model().deployment());
-        (&scenario.brokers, &deployment.racks, &deployment.controller_racks.0).hash(&mut layout);
-        (scenario.controllers.voters().len(), deployment.is_combined).hash(&mut layout);
+        let (scenario, config) = (self.model(), self.model().config());
+        (&scenario.config.brokers, &config.racks, &config.controller_racks).hash(&mut layout);
+        (scenario.config.controllers.voters().len(), config.is_combined).hash(&mut layout);
         Faults {
             by_count: by_count.finish() as u32,
             by_extent: by_extent.finish() as u32,

@@ -46,7 +46,7 @@ fn every_form_is_written_as_it_is_read() {
     let [first, second] =
         [source.clone(), Scenario::parse(&source).expect("it is valid").to_string()]
             .map(|it| Scenario::parse(&it).expect(&it));
-    assert_eq!((first.deployment(), first.topics()), (second.deployment(), second.topics()));
+    assert_eq!((first.config(), first.topics()), (second.config(), second.topics()));
     assert!(
         first.script().iter().map(|it| &it.action).eq(second.script().iter().map(|it| &it.action))
     );

@@ -8,7 +8,7 @@ use highwater_scenario::Settings;
 use highwater_scenario::link::Link;
 use highwater_scenario::model::Scenario;
 use highwater_scenario::parse::is_control;
-use highwater_scenario::{Place, UserAction, UserActionKind, Timeline};
+use highwater_scenario::{Place, Timeline, UserAction, UserActionKind};
 
 /// Topics, partitions that come later, and names that actions may meet.
 const GROWING: &str = "\
@@ -46,7 +46,11 @@ pub(crate) fn any(data: &[u8]) {
 fn check_actions(scenario: &Scenario, actions: &[UserAction]) {
     let written = scenario.format_user_actions(actions);
     assert!(!written.contains(|c| c == ' ' || is_control(c)), "{written:?}");
-    assert_eq!(scenario.parse_user_actions(&written), (actions.iter().map(UserAction::to_repeat).collect(), ""), "{written}");
+    assert_eq!(
+        scenario.parse_user_actions(&written),
+        (actions.iter().map(UserAction::to_repeat).collect(), ""),
+        "{written}"
+    );
 }
 
 /// The first actions, as far as they take little time.

@@ -106,7 +106,7 @@ impl Properties {
                     }
                 }
             }
-            _ => Store::pem(name, highwater_input::decode_lossy(&bytes).as_bytes()),
+            _ => Store::pem(name, highwater_input::decode(&bytes).as_bytes()),
         }
     }
 }

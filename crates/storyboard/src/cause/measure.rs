@@ -166,10 +166,10 @@ fn across_racks([fast, slow]: &[Write<'_>; 2]) -> Option<[Decision; 2]> {
     let ack = |write: &Write<'_>| {
         let decision = Decision::of_ack(write).filter(|_| write.batch.acks == Acks::All)?;
         let state = write.run.state_at(decision.position);
-        let (deployment, brokers) = (state.deployment(), &state.config().brokers);
+        let (config, _brokers) = (state.config(), &state.config().brokers);
         let isr = &state.registration(decision.partition)?.isr;
-        let mut racks = isr.iter().map(|broker| deployment.rack_of_broker(brokers, *broker));
-        let (first, delay) = (racks.next()?, deployment.rack_delay.0);
+        let mut racks = isr.iter().map(|broker| config.rack_of_broker(*broker));
+        let (first, delay) = (racks.next()?, config.rack_delay);
         let kind = DecisionKind::AckedAcrossRacks(delay);
         racks.any(|rack| rack != first).then_some((Decision { kind, ..decision }, delay))
     };

@@ -7,7 +7,7 @@ use highwater_messages::Lang;
 use highwater_queries::answers::{FromAnswers, Request};
 use yew::Callback;
 
-use crate::store::{Slot, Store, Wish};
+use crate::store::{Slot, Store, Wanted};
 use crate::worker::{Worker, analysis_module};
 
 /// An open way to the answers.
@@ -16,7 +16,7 @@ pub(super) struct Asking {
     /// The run that the program has been told, by its number and language.
     run: Option<(u64, Lang)>,
     /// What was asked last, in the order of [`Slot::ALL`].
-    asked: [Option<Wish>; Slot::ALL.len()],
+    asked: [Option<Wanted>; Slot::ALL.len()],
     under_way: UnderWay,
 }
 
@@ -41,24 +41,24 @@ impl Asking {
             return;
         }
         for (index, slot) in Slot::ALL.into_iter().enumerate() {
-            let Some(wish) = store.wish(slot) else {
+            let Some(wanted) = store.wanted(slot) else {
                 // Whoever asks the same once more waits for an answer once more.
                 self.asked[index] = None;
                 continue;
             };
             let asked = self.asked[index].as_ref();
-            if asked == Some(&wish) || waits(store, &wish, asked) {
+            if asked == Some(&wanted) || waits(store, &wanted, asked) {
                 continue;
             }
-            let run = (wish.run, wish.lang);
-            if 0 < wish.run && self.run != Some(run) {
+            let run = (wanted.run, wanted.lang);
+            if 0 < wanted.run && self.run != Some(run) {
                 self.run = Some(run);
                 self.under_way = UnderWay::Run;
                 self.worker.send(&store.run_message());
             } else {
-                self.under_way = UnderWay::Question(slot, wish.run);
-                self.worker.send(&wish.message(slot));
-                self.asked[index] = Some(wish);
+                self.under_way = UnderWay::Question(slot, wanted.run);
+                self.worker.send(&wanted.message(slot));
+                self.asked[index] = Some(wanted);
             }
             return;
         }
@@ -76,8 +76,8 @@ impl Asking {
 
 /// To play out every fault takes longer than a frame: while the film runs, an answer to that stays as
 /// it is.
-fn waits(store: &Store, wish: &Wish, asked: Option<&Wish>) -> bool {
-    let is_same = |asked: &Wish| asked.text == wish.text && asked.run == wish.run;
+fn waits(store: &Store, wanted: &Wanted, asked: Option<&Wanted>) -> bool {
+    let is_same = |asked: &Wanted| asked.text == wanted.text && asked.run == wanted.run;
     let is_answered = || asked.is_some_and(is_same);
-    &*wish.text == "danger" && store.is_playing() && is_answered()
+    &*wanted.text == "danger" && store.is_playing() && is_answered()
 }

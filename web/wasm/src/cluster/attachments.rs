@@ -3,9 +3,9 @@
 use highwater_input::MAX_BYTES;
 use highwater_messages::{Lang, cluster as text};
 use js_sys::futures::JsFuture;
-use js_sys::{Array, Uint8Array};
-use wasm_bindgen::JsCast;
-use web_sys::{ClipboardEvent, Event, File, FileList};
+use js_sys::{Array, JsString, Promise};
+use wasm_bindgen::{JsCast, JsValue};
+use web_sys::{ClipboardEvent, Event, File, FileList, FileReader};
 
 use super::messages::Attachment;
 
@@ -37,10 +37,21 @@ pub(super) async fn read(
         room = room
             .checked_sub(file.size() as usize)
             .ok_or_else(|| text::too_large(lang, &name, MAX_BYTES >> 20))?;
-        let buffer =
-            JsFuture::from(file.array_buffer()).await.map_err(|_| text::unreadable(lang, &name))?;
-        let (modified, bytes) = (file.last_modified(), Uint8Array::new(&buffer));
-        attachments.push(Attachment { name, modified, bytes });
+        let text = read_as_text(&file).await.map_err(|_| text::unreadable(lang, &name))?;
+        attachments.push(Attachment {
+            name,
+            modified: file.last_modified(),
+            size: file.size() as usize,
+            text,
+        });
     }
     Ok(attachments)
+}
+
+/// The browser decodes the file by its byte order mark. The text stays outside the module's memory.
+async fn read_as_text(file: &File) -> Result<JsString, JsValue> {
+    let reader = FileReader::new()?;
+    reader.read_as_text(file)?;
+    JsFuture::from(Promise::new(&mut |ended, _| reader.set_onloadend(Some(&ended)))).await?;
+    reader.result()?.dyn_into()
 }

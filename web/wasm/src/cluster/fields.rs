@@ -69,8 +69,7 @@ impl Fields {
 
     /// How many more bytes the input can take.
     pub(super) fn room(&self) -> usize {
-        let attached: usize =
-            self.attachments.iter().map(|file| file.bytes.length() as usize).sum();
+        let attached: usize = self.attachments.iter().map(|file| file.size).sum();
         MAX_BYTES.saturating_sub(self.text.len() + attached)
     }
 

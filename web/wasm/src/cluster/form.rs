@@ -158,7 +158,7 @@ impl FormProps {
             html! {
                 <p class="attachment">
                     <span>{ &file.name }</span>
-                    <small>{ grouped(file.bytes.length().div_ceil(1000).into()) }{ " kB" }</small>
+                    <small>{ grouped(file.size.div_ceil(1000) as u64) }{ " kB" }</small>
                     <button type="button" aria-label={text::remove(self.lang, &file.name)} {onclick}>{ "×" }</button>
                 </p>
             }

@@ -1,46 +1,57 @@
 //! The messages between before.html and its worker.
 
 use highwater_cluster_check::cluster::{Options, Progress, Report};
-use highwater_input::stream::Source;
+use highwater_input::normalize;
+use highwater_input::stream::{BLOCK_BYTES, Source, Visit};
 use highwater_messages::Lang;
 use highwater_queries::by_name;
-use js_sys::Uint8Array;
+use js_sys::JsString;
 use serde::{Deserialize, Serialize};
 
-/// A file or a large paste. Only the worker decodes it.
+/// A file or a large paste.
 #[derive(Clone, Debug, Serialize, Deserialize)]
 pub struct Attachment {
     /// Its name in errors.
     pub name: String,
     /// When it was last changed, in milliseconds since 1970.
     pub modified: f64,
+    /// The size of the file in bytes.
+    pub size: usize,
     /// Its content.
     #[serde(with = "serde_wasm_bindgen::preserve")]
-    pub bytes: Uint8Array,
+    pub text: JsString,
 }
 
 impl Attachment {
     /// Whether both come from the same file. The logs of two brokers can have the same name.
     pub(super) fn is_same_file(&self, other: &Attachment) -> bool {
-        let identity = |it: &Attachment| (it.name.clone(), it.size(), it.modified.to_bits());
+        let identity = |it: &Attachment| (it.name.clone(), it.size, it.modified.to_bits());
         identity(self) == identity(other)
     }
 }
 
 impl Source for Attachment {
     fn size(&self) -> usize {
-        self.bytes.length() as usize
+        self.size
     }
 
-    fn read_at(&self, offset: usize, buffer: &mut [u8]) -> std::io::Result<()> {
-        self.bytes.subarray(offset as u32, (offset + buffer.len()) as u32).copy_to(buffer);
+    fn for_each_chunk(&self, visit: Visit<'_>) -> std::io::Result<()> {
+        let (mut start, length) = (0, self.text.length());
+        while start < length {
+            let line_feed = self.text.index_of("\n", start as i32 + BLOCK_BYTES as i32);
+            let end = u32::try_from(line_feed).map_or(length, |at| at + 1);
+            if visit(&normalize(&String::from(self.text.slice(start, end)))).is_break() {
+                break;
+            }
+            start = end;
+        }
         Ok(())
     }
 }
 
 impl PartialEq for Attachment {
     fn eq(&self, other: &Attachment) -> bool {
-        js_sys::Object::is(&self.bytes, &other.bytes)
+        js_sys::Object::is(&self.text, &other.text) && self.is_same_file(other)
     }
 }
 

@@ -10,15 +10,15 @@ use yew::prelude::*;
 
 use super::controls::Select;
 use super::{Ui, filtered};
-use crate::intent::{Intent, SearchWish};
+use crate::intent::{Intent, SearchIntent};
 
 #[component]
 pub(crate) fn Explorer(ui: &Ui) -> Html {
     let (search, lang) = (&ui.store().searching, ui.lang);
-    let (label, wish) = if search.is_working() {
-        (Label::CancelSearch, SearchWish::Cancel)
+    let (label, intent) = if search.is_working() {
+        (Label::CancelSearch, SearchIntent::Cancel)
     } else {
-        (Label::Search, SearchWish::Start)
+        (Label::Search, SearchIntent::Start)
     };
     let questions: Vec<_> = Forbidden::ALL
         .iter()
@@ -36,10 +36,10 @@ pub(crate) fn Explorer(ui: &Ui) -> Html {
             { differences(ui) }
             <div class="row">
                 <Select id="search-question" label={Label::WhatBreaks.text(lang)} options={questions} value={asked.to_string()}
-                    onchange={filtered(&on, |value: String| value.parse().ok().map(SearchWish::Question))} />
+                    onchange={filtered(&on, |value: String| value.parse().ok().map(SearchIntent::Question))} />
                 <Select id="search-faults" label={Label::HowManyFaults.text(lang)} options={budgets} value={search.faults.to_string()}
-                    onchange={filtered(&on, |value: String| value.parse().ok().map(SearchWish::Faults))} />
-                <button type="button" class="primary" data-testid="search" onclick={ui.send(Intent::Search(wish))}>{ label.text(lang) }</button>
+                    onchange={filtered(&on, |value: String| value.parse().ok().map(SearchIntent::Faults))} />
+                <button type="button" class="primary" data-testid="search" onclick={ui.send(Intent::Search(intent))}>{ label.text(lang) }</button>
             </div>
             if let SearchStage::Working(figures) = search.stage {
                 <p class="hint pending" data-testid="search-progress">{ searching::progress(lang, figures) }</p>
@@ -78,7 +78,7 @@ fn finding(ui: &Ui, search: &Searching) -> Html {
                         <li class={classes!(step.is_fault.then_some("fault"))}>{ locale.search_step(&step.word, step.number) }</li>
                     }
                 </ol>
-                if scenario.is_some() { { ui.button("search-play", Label::PlaySchedule.text(lang), Intent::Search(SearchWish::Play)) } }
+                if scenario.is_some() { { ui.button("search-play", Label::PlaySchedule.text(lang), Intent::Search(SearchIntent::Play)) } }
             </>
         },
         SearchStage::Ended(Finding::Exhausted { states, assumptions }) => html! {

@@ -29,7 +29,7 @@ pub(super) fn controls(ui: &Ui) -> Html {
         return html! { <>{ brokers }{ tier_controls(ui) }{ mirror_controls(ui) }<p class="hint">{ words::fixed(lang) }</p></> };
     }
     let partitions = (scenario.topics()[0].partitions as u8, PARTITIONS_MAX);
-    let consumers = (cluster.config().group.0.map_or(1, |group| group.consumers), CONSUMERS_MAX);
+    let consumers = (cluster.config().group.map_or(1, |group| group.consumers), CONSUMERS_MAX);
     html! {
         <>
             { brokers }
@@ -64,7 +64,7 @@ fn count(
 
 fn controllers(ui: &Ui, cluster: &Cluster) -> Html {
     let (lang, brokers) = (ui.lang, cluster.brokers().len() as u8);
-    let (voters, is_combined) = (cluster.voters().len() as u8, cluster.deployment().is_combined);
+    let (voters, is_combined) = (cluster.voters().len() as u8, cluster.config().is_combined);
     let change =
         |count, is_combined| Intent::ChangeCluster(ClusterChange::Controllers(count, is_combined));
     let wanted = if voters == 0 { 3 } else { voters };
@@ -90,13 +90,13 @@ fn controllers(ui: &Ui, cluster: &Cluster) -> Html {
 }
 
 fn sites(ui: &Ui, cluster: &Cluster) -> Html {
-    let (lang, deployment) = (ui.lang, cluster.deployment());
+    let (lang, config) = (ui.lang, cluster.config());
     let layouts = SiteLayout::ALL.map(|layout| {
         let (id, text) = layout_name(layout, lang);
         let intent = Intent::ChangeCluster(ClusterChange::Sites(layout));
-        (format!("sites-{id}"), text, SiteLayout::of(deployment) == Some(layout), intent)
+        (format!("sites-{id}"), text, SiteLayout::of(config) == Some(layout), intent)
     });
-    let (label, delay) = (words::rack_delay(lang), deployment.rack_delay.0);
+    let (label, delay) = (words::rack_delay(lang), config.rack_delay);
     let stop = DELAYS.iter().position(|ms| delay <= *ms).unwrap_or(DELAYS.len() - 1);
     let oninput = super::filtered(&ui.on, |stop: u64| {
         Some(Intent::ChangeCluster(ClusterChange::RackDelay(*DELAYS.get(stop as usize)?)))

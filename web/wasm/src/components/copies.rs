@@ -106,7 +106,7 @@ fn delay(ui: &Ui, delay: u64) -> Html {
 pub(super) fn tier_controls(ui: &Ui) -> Html {
     let (store, lang) = (ui.store(), ui.lang);
     let state = store.timeline().state_at(store.position());
-    let tiering = state.deployment().tiering.0.values().find(|it| it.is_enabled);
+    let tiering = state.config().tiering.values().find(|it| it.is_enabled);
     let kept = tiering.and_then(|it| {
         it.local_bytes
             .map(capacity::size)

@@ -12,7 +12,7 @@ use yew::prelude::*;
 
 use super::controls::Select;
 use super::{Ui, filtered};
-use crate::intent::{Intent, Menu, SearchWish};
+use crate::intent::{Intent, Menu, SearchIntent};
 use crate::store::Source;
 
 /// How many failures have a button, except on a phone. The others are in the menu.
@@ -94,7 +94,7 @@ pub(crate) fn Failures(ui: &Ui) -> Html {
     let onchange = filtered(&ui.on, |name: String| match &*name {
         FREE_PLAY => Some(Intent::OpenFreePlay),
         OWN_TEXT => None,
-        WORST => Some(Intent::Search(SearchWish::Worst)),
+        WORST => Some(Intent::Search(SearchIntent::Worst)),
         LIBRARY => Some(Intent::VisitLibrary),
         _ if let Some(failure) = Failure::named(&name) => Some(Intent::Failure(failure.name)),
         _ if let Some(id) = name.strip_prefix(CHALLENGE) => {

@@ -4,7 +4,7 @@ use highwater_engine::mirror::Site;
 use highwater_messages::mirror;
 use highwater_messages::playground::{self as words, Text};
 use highwater_messages::{menus, tradeoffs};
-use highwater_playground::advice::recommend;
+use highwater_playground::recommendation::recommend;
 use highwater_protocol::produce::Acks;
 use highwater_scenario::sweep::Position;
 use highwater_storyboard::label::CellLabel;

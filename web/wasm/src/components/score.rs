@@ -39,7 +39,7 @@ fn of_producer(ui: &Ui, score: &RunOutcome, state: &Cluster) -> Html {
     let run = store.timeline();
     let (waiting, timed_out) = (strip::waiting(state), strip::timed_out(state));
     let (amounts, bytes) = (score.amounts(), score.bytes.unwrap_or_default());
-    let preloaded: u64 = state.deployment().capacity.0.preloads.values().sum();
+    let preloaded: u64 = state.config().capacity.preloads.values().sum();
     let preloaded_records: u32 = state.config().preloads.iter().map(|it| it.count).sum();
     let total = Amount::of(score.acknowledged + preloaded_records, bytes.acknowledged + preloaded);
     let lost_of = html! {

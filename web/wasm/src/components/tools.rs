@@ -8,7 +8,7 @@ use yew::prelude::*;
 use super::controls::Select;
 use super::script::figure_href;
 use super::{Ui, filtered};
-use crate::intent::{Intent, SearchWish, StepMode};
+use crate::intent::{Intent, SearchIntent, StepMode};
 use crate::store::Detail;
 
 const DETAILS: [Detail; 3] = [Detail::Simple, Detail::Charts, Detail::Requests];
@@ -54,7 +54,7 @@ pub(crate) fn Tools(ui: &Ui) -> Html {
             }
             if has_all {
                 { ui.button("start-over", Text::StartOver.text(lang), Intent::Failure(failures::HEALTHY)) }
-                { ui.toggle("find-worst", Text::FindWorst.text(lang), store.searching.is_working(), Intent::Search(SearchWish::Worst)) }
+                { ui.toggle("find-worst", Text::FindWorst.text(lang), store.searching.is_working(), Intent::Search(SearchIntent::Worst)) }
             }
             <Select id="detail" label={result::detail(lang)} options={DETAILS.map(|detail| option(detail, lang)).to_vec()}
                 value={option(store.options.detail(), lang).0} {onchange} />

@@ -71,5 +71,5 @@ fn recording(store: &Store) -> Option<String> {
     let Source::Library(slug) = &store.choices().source else { return None };
     let others = store.overrides().with_generation(None);
     (others == Settings::NONE && store.kafka().release().is_none())
-        .then(|| format!("played/{slug}.{}.html", store.config().generation))
+        .then(|| format!("played/{slug}.{}.html", store.config().kafka.generation()))
 }

@@ -2,6 +2,7 @@
 
 use std::borrow::Cow;
 use std::io;
+use std::ops::ControlFlow;
 
 use highwater_input::stream::{self, Source};
 
@@ -34,21 +35,13 @@ impl<'a> Input<'a> {
     }
 
     /// Names the cause for a file that can't be decoded as a whole. The signatures are those of gzip, ZIP, Zstandard and xz.
-    pub(super) fn refuse_other_format(&self) -> Parsed<()> {
-        const SIGNATURES: [&[u8]; 4] =
-            [b"\x1f\x8b", b"PK\x03\x04", b"\x28\xb5\x2f\xfd", b"\xfd7zX"];
-        let mut start = [0; 4];
-        if let Content::Stream(source) = self.content
-            && source.size() >= start.len()
-        {
-            source.read_at(0, &mut start)?;
-        }
+    fn refuse_other_format(start: &str) -> Parsed<()> {
+        const SIGNATURES: [&str; 4] =
+            ["\x1f\u{fffd}", "PK\x03\x04", "(\u{fffd}/\u{fffd}", "\u{fffd}7zX"];
+        let nuls = Vec::from_iter(start.chars().take(4).map(|c| c == '\0'));
         if SIGNATURES.iter().any(|it| start.starts_with(it)) {
             Err(Problem::Compressed.at(0))
-        } else if matches!(
-            start.map(|byte| byte == 0),
-            [false, true, false, true] | [true, false, true, false]
-        ) {
+        } else if matches!(nuls[..], [false, true, false, true] | [true, false, true, false]) {
             Err(Problem::NoByteOrderMark.at(0))
         } else {
             Ok(())
@@ -66,7 +59,15 @@ impl<'a> Input<'a> {
                     rest = &rest[end..];
                 }
             }
-            Content::Stream(source) => stream::for_each_chunk(source, visit)?,
+            Content::Stream(source) => {
+                let (mut result, mut is_first) = (Ok(()), true);
+                source.for_each_chunk(&mut |chunk| {
+                    let start = if std::mem::take(&mut is_first) { chunk } else { "" };
+                    result = Input::refuse_other_format(start).and_then(|()| visit(chunk));
+                    if result.is_ok() { ControlFlow::Continue(()) } else { ControlFlow::Break(()) }
+                })?;
+                result?;
+            }
         }
         Ok(())
     }

@@ -178,7 +178,7 @@ impl GroupConsumer {
             let commit = OffsetCommit { partition, offset, by };
             let Some(batch) = turn.ledger.open_commit(&name, commit, group.offsets) else { return };
             if let Some(epoch) = committed_epoch(epoch, group.offset_source()) {
-                turn.ledger.outside.0.commit_epochs.insert(batch, epoch);
+                turn.ledger.outside.commit_epochs.insert(batch, epoch);
             }
             self.include_idle_partitions(batch, turn);
             self.commits.push(CommitSent { partition, offset, batch, to, generation });
@@ -198,7 +198,7 @@ impl GroupConsumer {
                 && let Some(offset) = reading.position
             {
                 let position = (offset, reading.validation.epoch);
-                turn.ledger.outside.0.idle_positions.insert((batch, *partition), position);
+                turn.ledger.outside.idle_positions.insert((batch, *partition), position);
             }
         }
     }
@@ -245,7 +245,7 @@ impl GroupConsumer {
                     (reading.committed, reading.is_unstored) = (Some(offset), false);
                 }
                 for (id, reading) in self.reading.iter_mut() {
-                    if turn.ledger.outside.0.idle_positions.contains_key(&(batch, *id)) {
+                    if turn.ledger.outside.idle_positions.contains_key(&(batch, *id)) {
                         reading.is_unstored = false;
                     }
                 }

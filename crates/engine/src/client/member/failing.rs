@@ -13,19 +13,19 @@ impl GroupConsumer {
     pub(super) fn fail(&mut self, place: usize, poison: Poison, turn: &mut Turn<'_>) {
         let member = self.id.consumer;
         let task = &mut self.work[place];
-        task.failed.0 += 1;
+        task.failed += 1;
         task.done_at = None;
-        let (partition, offset, times) = (task.partition, task.offset, task.failed.0);
+        let (partition, offset, times) = (task.partition, task.offset, task.failed);
         turn.fact(Fact::WorkFailed { member, partition, offset, times });
         if times <= poison.retries {
             return;
         }
         if poison.is_put_aside {
             let task = self.work.remove(place);
-            if !turn.ledger.outside.0.groups[self.group].dead_letters.contains(&task.record) {
+            if !turn.ledger.outside.groups[self.group].dead_letters.contains(&task.record) {
                 self.end_wait(&task, turn);
             }
-            turn.ledger.outside.0.groups[self.group].dead_letters.push(task.record);
+            turn.ledger.outside.groups[self.group].dead_letters.push(task.record);
             turn.fact(Fact::PutAside { member, partition, offset });
         } else {
             self.abort(turn);

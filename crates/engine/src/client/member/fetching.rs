@@ -10,7 +10,6 @@ use crate::consumer::{Asks, ConsumerAnswer, ConsumerRequest, Validation};
 use crate::event::Fact;
 use crate::group::{CommitTime, GroupConfig};
 use crate::network::Message;
-use crate::table::Rare;
 use crate::turn::Turn;
 
 impl GroupConsumer {
@@ -35,7 +34,7 @@ impl GroupConsumer {
                 isolation: self.isolation,
                 leader_epoch: epoch.filter(|_| turn.kafka().fences_fetch()),
                 asks: reading.validation.request(asks(reading, &self.config), epoch, turn.kafka()),
-                member: Rare(Some(self.id.consumer)),
+                member: Some(self.id.consumer),
             };
             reading.waits_for = Some(leader);
             self.metadata.connect(leader);
@@ -64,7 +63,7 @@ impl GroupConsumer {
             // A simulated fetch waits until there are records, while Java's would have returned without them.
             Ok(ConsumerAnswer::Records(..))
                 if (reading.is_paused || self.is_backlogged)
-                    && turn.now > self.paused.0 + FETCH_WAIT_MAX => {}
+                    && turn.now > self.paused + FETCH_WAIT_MAX => {}
             Ok(ConsumerAnswer::Records(mut entries, aborted)) => {
                 // The position passes an aborted record or a marker as it passes a gap.
                 for entry in &mut entries {
@@ -79,10 +78,10 @@ impl GroupConsumer {
                 let Some(from) = reading.position else { return };
                 match validate_position(from, found) {
                     PositionCheck::Valid => reading.validation.has_failed = false,
-                    PositionCheck::Diverged(at) if !self.config.never_resets.0 => {
+                    PositionCheck::Diverged(at) if !self.config.never_resets => {
                         reading.position = Some(at.end);
                         reading.validation = Validation::at(Some(at.epoch));
-                        turn.ledger.outside.0.groups[self.group].note_beginning(partition, at.end);
+                        turn.ledger.outside.groups[self.group].note_beginning(partition, at.end);
                         turn.fact(Fact::PositionReset { member, partition, from, to: at.end });
                     }
                     _ => reading.outside = reading.position.take(),
@@ -97,7 +96,7 @@ impl GroupConsumer {
                 if self.config.commit != CommitTime::Auto && !is_change {
                     (reading.committed, reading.is_unstored) = (Some(from), true);
                 }
-                turn.ledger.outside.0.groups[self.group].note_beginning(partition, from);
+                turn.ledger.outside.groups[self.group].note_beginning(partition, from);
                 turn.fact(match reading.outside.take() {
                     Some(at) => Fact::PositionReset { member, partition, from: at, to: from },
                     None => Fact::ReadsOn { member, partition, from, skipped: 0 },

@@ -3,7 +3,7 @@
 
 use highwater_protocol::{Offset, PartitionId};
 
-use super::{GroupConsumer, ReadPartition, Since};
+use super::{GroupConsumer, ReadPartition};
 use crate::consumer::Validation;
 use crate::event::Fact;
 use crate::turn::Turn;
@@ -43,7 +43,7 @@ impl GroupConsumer {
 
     fn report_pause(&mut self, is_paused: bool, turn: &mut Turn<'_>) {
         if is_paused {
-            self.paused = Since(turn.now);
+            self.paused = turn.now;
         }
         let member = self.id.consumer;
         turn.fact(if is_paused {
@@ -58,7 +58,7 @@ impl GroupConsumer {
         let Some(reading) = self.reading.get_mut(&partition) else { return };
         reading.seek(to);
         self.work.retain(|task| task.partition != partition);
-        turn.ledger.outside.0.groups[self.group].note_beginning(partition, to);
+        turn.ledger.outside.groups[self.group].note_beginning(partition, to);
         turn.fact(Fact::PositionSet { member: self.id.consumer, partition, to });
         self.go_on(turn);
     }

@@ -39,7 +39,7 @@ impl GroupConsumer {
                 Some(_) => (Handover::Revoked, Fact::PartitionRevoked { member, partition }),
                 None => (Handover::Lost, Fact::PartitionLost { member, partition }),
             };
-            turn.ledger.outside.0.groups[self.group].handovers.insert(member, handover);
+            turn.ledger.outside.groups[self.group].handovers.insert(member, handover);
             if self.application.has_listener() {
                 turn.fact(fact);
             }
@@ -61,7 +61,7 @@ impl GroupConsumer {
             return false;
         }
         let has_timed_out = *self.drain_deadline.get_or_insert(now + DRAIN_TIMEOUT) <= now;
-        let is_revoked = |task: &PolledRecord| task.is_revoked(&self.keeps.0, &self.config);
+        let is_revoked = |task: &PolledRecord| task.is_revoked(&self.keeps, &self.config);
         for task in self.work.iter().filter(|task| is_revoked(task)) {
             if (has_timed_out || task.done_at.is_none())
                 && let Some(reading) = self.reading.get_mut(&task.partition)
@@ -77,6 +77,6 @@ impl GroupConsumer {
     /// Whether the polling thread waits for running work before it revokes partitions.
     pub(super) fn is_draining(&self, now: Millis) -> bool {
         self.drain_deadline.is_some_and(|deadline| now < deadline)
-            && self.work.iter().any(|task| task.is_revoked(&self.keeps.0, &self.config))
+            && self.work.iter().any(|task| task.is_revoked(&self.keeps, &self.config))
     }
 }

@@ -5,12 +5,11 @@ use highwater_protocol::group::assign::{Assignor, MemberClaim};
 use highwater_protocol::group::{AUTO_COMMIT_INTERVAL, MemberGone};
 use highwater_protocol::{ErrorCode, LeaderEpoch, Offset, PartitionId};
 
-use super::{GroupConsumer, GroupWish, ReadPartition};
+use super::{GroupConsumer, GroupRequest, ReadPartition};
 use crate::application::Safeguard;
 use crate::consumer::Validation;
 use crate::event::Fact;
 use crate::group::GroupConfig;
-use crate::table::Rare;
 use crate::turn::Turn;
 
 /// A partition of an assignment, with what the group has committed for it.
@@ -38,26 +37,26 @@ impl GroupConsumer {
     pub(super) fn join_again(&mut self, group: &GroupConfig, turn: &mut Turn<'_>) {
         self.drain_deadline = None;
         (self.must_join, self.commit_deadline) = (false, None);
-        match self.keeps.0.take() {
+        match self.keeps.take() {
             Some(keeps) => self.release(|id| keeps.contains(&id), turn),
             None if group.assignor.is_eager() || self.generation.is_none() => {
                 self.release(|_| false, turn)
             }
             None => {}
         }
-        (self.wish, self.is_joining) = (Some(GroupWish::Join), true);
+        (self.group_request, self.is_joining) = (Some(GroupRequest::Join), true);
     }
 
     /// The coordinator wants it to let go of all other partitions.
     pub(crate) fn keep_only(&mut self, partitions: &[PartitionId]) {
-        (self.must_join, self.keeps) = (true, Rare(Some(partitions.to_vec())));
+        (self.must_join, self.keeps) = (true, Some(partitions.to_vec()));
     }
 
     /// The coordinator has answered a heartbeat, or a commit, with an error.
     pub(crate) fn on_heartbeat(&mut self, error: ErrorCode) {
         self.must_join = true;
         if error != ErrorCode::RebalanceInProgress {
-            (self.generation, self.keeps) = (None, Rare(None));
+            (self.generation, self.keeps) = (None, None);
         }
     }
 
@@ -72,7 +71,7 @@ impl GroupConsumer {
 
     /// The coordinator rejects its configuration. Polling throws, and the application closes its consumer.
     pub(crate) fn on_rejected(&mut self, turn: &mut Turn<'_>) {
-        (self.wish, self.is_joining) = (None, false);
+        (self.group_request, self.is_joining) = (None, false);
         self.abort(turn);
     }
 

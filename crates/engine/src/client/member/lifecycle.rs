@@ -5,7 +5,7 @@
 
 use highwater_protocol::group::{CLOSE_TIMEOUT, MemberGone};
 
-use super::{GroupConsumer, GroupWish};
+use super::{GroupConsumer, GroupRequest};
 use crate::command::Stop;
 use crate::event::Fact;
 use crate::group::CommitTime;
@@ -50,7 +50,7 @@ impl GroupConsumer {
         turn.fact(Fact::MemberStopped { member: self.id.consumer, how: Stop::Clean });
         self.is_up = false;
         self.work.clear();
-        (self.closing, self.wish) = (Some(Closing::AwaitingCommit), None);
+        (self.closing, self.group_request) = (Some(Closing::AwaitingCommit), None);
         self.commit_deadline = Some(turn.now + CLOSE_TIMEOUT);
         self.go_on(turn);
     }
@@ -67,7 +67,8 @@ impl GroupConsumer {
             self.work.clear();
         }
         self.commits.clear();
-        (self.closing, self.commit_deadline, self.wish) = (Some(Closing::Committing), None, None);
+        (self.closing, self.commit_deadline, self.group_request) =
+            (Some(Closing::Committing), None, None);
         self.go_on(turn);
     }
 
@@ -119,7 +120,7 @@ impl GroupConsumer {
             isolation: self.isolation,
             application: self.application,
             metadata: std::mem::take(&mut self.metadata),
-            wish: leaves.then_some(GroupWish::Leave(MemberGone::Left)),
+            group_request: leaves.then_some(GroupRequest::Leave(MemberGone::Left)),
             is_up: self.is_up,
             closing: self.is_up.then_some(Closing::Restarting),
             again: self.is_up.then_some(turn.now),

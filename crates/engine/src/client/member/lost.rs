@@ -10,7 +10,7 @@ impl GroupConsumer {
     /// application doesn't catch that, and closes its consumer. Source: `SubscriptionState.resetInitializingPositions`.
     pub(super) fn throws(&mut self, group: &GroupConfig, turn: &mut Turn<'_>) -> bool {
         let lost = self.reading.iter().find(|(_, reading)| reading.position.is_none());
-        let Some((partition, reading)) = lost.filter(|_| group.never_resets.0) else {
+        let Some((partition, reading)) = lost.filter(|_| group.never_resets) else {
             return false;
         };
         let (member, partition, at) = (self.id.consumer, *partition, reading.outside);

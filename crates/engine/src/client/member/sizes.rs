@@ -4,10 +4,9 @@ use highwater_protocol::keyless::scaled;
 use highwater_protocol::lag::Millis;
 use highwater_protocol::{Offset, PartitionId, RecordId};
 
-use super::{GroupConsumer, PolledRecord, Since};
+use super::{GroupConsumer, PolledRecord};
 use crate::application::Safeguard;
 use crate::reads::{ReadBefore, ReadLimit};
-use crate::table::Rare;
 use crate::turn::Turn;
 use crate::wait_log::Subscriber;
 
@@ -33,7 +32,7 @@ impl PolledRecord {
         turn: &mut Turn<'_>,
     ) -> PolledRecord {
         let size = turn.ledger.size_of(record);
-        let read = turn.hosts.storage.0.reads.get_mut(&(subscriber, partition));
+        let read = turn.hosts.storage.reads.get_mut(&(subscriber, partition));
         let before = read.map(|read| read.poll(offset, size));
         let left = size - before.map_or(0, |before| before.bytes);
         let records = turn.ledger.thousandths_of_records(record, left);
@@ -52,17 +51,17 @@ impl PolledRecord {
             partition,
             offset,
             record,
-            since: Since(now),
+            since: now,
             done_at: None,
             wait: None,
-            failed: Rare(0),
+            failed: 0,
             is_late: false,
-            part: Rare(part),
+            part,
         }
     }
 
     fn records(&self) -> u64 {
-        self.part.0.map_or(RECORD, |part| part.records)
+        self.part.map_or(RECORD, |part| part.records)
     }
 
     /// How many records of `max.poll.records` it uses.
@@ -102,15 +101,14 @@ impl GroupConsumer {
 
     /// Whether the application gets on with its records: none fails, and no commit blocks it.
     pub(crate) fn can_read(&self, now: Millis) -> bool {
-        self.work.iter().all(|task| task.failed.0 == 0) && !self.retries_commit(now)
+        self.work.iter().all(|task| task.failed == 0) && !self.retries_commit(now)
     }
 
     /// Polls from the middle of a record that is larger than a poll, if each poll has to be simulated.
     pub(super) fn poll_part(&mut self, turn: &Turn<'_>) -> bool {
         let readings = self.reading.iter().filter(|(_, reading)| !reading.is_paused);
         let task = readings.into_iter().find_map(|(&partition, reading)| {
-            let read =
-                turn.hosts.storage.0.reads.get(&(Subscriber::Group(self.group), partition))?;
+            let read = turn.hosts.storage.reads.get(&(Subscriber::Group(self.group), partition))?;
             let record = read.next.filter(|_| read.limit == Some(ReadLimit::PollInterval))?;
             let is_larger =
                 turn.ledger.size_of(record) > read.lead.saturating_add_signed(read.ahead);
@@ -127,14 +125,14 @@ impl GroupConsumer {
     /// Ends a poll from the middle of a record. If the member has left its group meanwhile, another one repeats that poll.
     pub(super) fn finish_part(&self, task: &PolledRecord, bytes: u64, turn: &mut Turn<'_>) {
         let read =
-            turn.hosts.storage.0.reads.get_mut(&(Subscriber::Group(self.group), task.partition));
+            turn.hosts.storage.reads.get_mut(&(Subscriber::Group(self.group), task.partition));
         let Some(read) = read.filter(|read| read.offset == task.offset) else { return };
         let position = (read.offset, read.ahead);
         if self.generation.is_some() {
             read.ahead += bytes.cast_signed();
         } else if read.repeated_at.replace(position) != Some(position) && self.applies_duplicates()
         {
-            turn.ledger.outside.0.groups[self.group].repeated_bytes.0 += bytes;
+            turn.ledger.outside.groups[self.group].repeated_bytes += bytes;
         }
     }
 
@@ -164,13 +162,13 @@ impl GroupConsumer {
             left -= spent;
             if let Some(done_at) = &mut task.done_at {
                 *done_at -= spent;
-            } else if let Some(part) = &mut task.part.0 {
+            } else if let Some(part) = &mut task.part {
                 part.records = scaled(part.records, needed - spent, needed);
             }
         }
         // With time to spare, the member has polled again.
-        (self.polled, self.skipped_since_poll.0) =
-            if left > 0 { (turn.now, 0) } else { (self.polled, self.skipped_since_poll.0 + time) };
+        (self.polled, self.skipped_since_poll) =
+            if left > 0 { (turn.now, 0) } else { (self.polled, self.skipped_since_poll + time) };
         self.go_on(turn);
     }
 }

@@ -19,8 +19,8 @@ impl GroupConsumer {
             }
             let is_done = |task: &PolledRecord| task.done_at.is_some_and(|at| at <= turn.now);
             let Some(place) = self.work.iter().position(is_done) else { return };
-            if self.config.poison.0.at == Some(self.work[place].offset) {
-                self.fail(place, self.config.poison.0, turn);
+            if self.config.poison.at == Some(self.work[place].offset) {
+                self.fail(place, self.config.poison, turn);
             } else {
                 let task = self.work.remove(place);
                 self.finish(&task, turn);
@@ -41,12 +41,12 @@ impl GroupConsumer {
             is_next && task.done_at.is_none()
         });
         for task in ready.take(free) {
-            let began = turn.ledger.outside.0.groups[self.group].began.get(&task.partition);
+            let began = turn.ledger.outside.groups[self.group].began.get(&task.partition);
             let first = self.config.first.filter(|_| began == Some(&task.offset));
             let time = task.time(each, workers);
             // The consumer polls again within a record that stands for more records than one poll has.
             self.polled += time.saturating_sub(poll_time);
-            let before = task.part.0.and_then(|part| part.before).unwrap_or_default();
+            let before = task.part.and_then(|part| part.before).unwrap_or_default();
             let subscriber = Subscriber::Group(self.group);
             task.wait = Some(turn.ledger.wait_so_far(
                 subscriber,
@@ -61,19 +61,18 @@ impl GroupConsumer {
     }
 
     fn finish(&self, task: &PolledRecord, turn: &mut Turn<'_>) {
-        if let Some(bytes) = task.part.0.and_then(|part| part.inner_bytes) {
+        if let Some(bytes) = task.part.and_then(|part| part.inner_bytes) {
             return self.finish_part(task, bytes, turn);
         }
         let (member, partition, offset) = (self.id.consumer, task.partition, task.offset);
         let key = turn.ledger.key_of(task.record).cloned();
-        let event = turn.ledger.outside.0.event_of(task.record);
-        let before = task.part.0.and_then(|part| part.before);
-        let deleted =
-            before.map_or(turn.ledger.sizes.0.deleted(task.record), |before| before.missed);
-        let results = &mut turn.ledger.outside.0.groups[self.group];
+        let event = turn.ledger.outside.event_of(task.record);
+        let before = task.part.and_then(|part| part.before);
+        let deleted = before.map_or(turn.ledger.sizes.deleted(task.record), |before| before.missed);
+        let results = &mut turn.ledger.outside.groups[self.group];
         results.note_finished(partition, turn.now);
         if deleted > 0 {
-            results.missed_bytes.0.insert((event, results.times_done(event) + 1), deleted);
+            results.missed_bytes.insert((event, results.times_done(event) + 1), deleted);
         }
         let fact = if self.discards(task) {
             results.discarded.push(event);

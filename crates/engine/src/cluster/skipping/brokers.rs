@@ -36,7 +36,6 @@ impl Steady for Vec<Broker> {
                 || cluster
                     .hosts
                     .storage
-                    .0
                     .transfer(follower, partition)
                     .is_some_and(|copy| copy.share.limited_by == LimitedBy::Writes);
             if !keeps_up {

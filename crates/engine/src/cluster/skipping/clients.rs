@@ -30,7 +30,7 @@ impl Steady for Producer {
         if !is_steady {
             return SteadyTime::NONE;
         }
-        let buffers = traffic.buffers.0.iter().filter(|(_, buffer)| !buffer.is_steady());
+        let buffers = traffic.buffers.iter().filter(|(_, buffer)| !buffer.is_steady());
         let times =
             buffers.map(|(partition, buffer)| cluster.time_of_steady_change(*partition, buffer));
         let cycles = traffic.running_sources().filter_map(|source| {
@@ -43,13 +43,13 @@ impl Steady for Producer {
     }
 
     fn advance(cluster: &mut Cluster, time: Millis) {
-        let max_block = cluster.deployment().producer_buffer.0.max_block();
-        let traffic = &mut cluster.producer.traffic.0;
+        let max_block = cluster.config().producer_buffer.max_block();
+        let traffic = &mut cluster.producer.traffic;
         if traffic.offered_and_missing_rate().1 > 0 {
-            traffic.shortfall.0.time += time;
+            traffic.shortfall.time += time;
         }
-        let shortfall = &mut traffic.shortfall.0;
-        traffic.buffers.0.values_mut().for_each(|buffer| buffer.skip(time, cluster.now, shortfall));
+        let shortfall = &mut traffic.shortfall;
+        traffic.buffers.values_mut().for_each(|buffer| buffer.skip(time, cluster.now, shortfall));
         let running = traffic.sources.values_mut().filter(|source| source.is_running);
         running.for_each(|source| source.skip(time, max_block, shortfall));
     }
@@ -58,8 +58,7 @@ impl Steady for Producer {
 impl Cluster {
     /// For how long a buffer that fills or drains does so at its present rates.
     fn time_of_steady_change(&self, partition: PartitionId, buffer: &SendBuffer) -> Option<Millis> {
-        let traffic =
-            Some(self.traffic()).filter(|_| self.deployment().capacity.0.is_long_run.0)?;
+        let traffic = Some(self.traffic()).filter(|_| self.config().capacity.is_long_run)?;
         let source = traffic
             .running_sources()
             .find(|source| source.partitions().any(|id| id == partition))?;
@@ -67,7 +66,7 @@ impl Cluster {
             self.memory_of(source).unwrap_or(u64::MAX).saturating_sub(traffic.buffered_bytes());
         let timeout = self.delivery_timeout_for(source.client).unwrap_or(Millis::MAX);
         // The partitions fill the memory together.
-        let room = free / traffic.buffers.0.len() as u64;
+        let room = free / traffic.buffers.len() as u64;
         Some(buffer.time_of_steady_change(room, timeout, self.now))
     }
 }
@@ -76,7 +75,7 @@ impl Steady for TransactionCoordinator {
     const ACTIVITY: Activity = Activity::Transactions;
 
     fn steady_for(cluster: &Cluster, _: &[SkippedWrites]) -> SteadyTime {
-        SteadyTime::unlimited_if(cluster.transaction_coordinator.0.is_idle())
+        SteadyTime::unlimited_if(cluster.transaction_coordinator.is_idle())
     }
 
     fn advance(_: &mut Cluster, _: Millis) {}

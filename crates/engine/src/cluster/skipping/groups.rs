@@ -142,13 +142,13 @@ impl Cluster {
     /// Whether it only processes the traffic, as fast as that arrives or at a constant rate. Other work ends, and a commit
     /// times out, even without a coordinator.
     fn member_is_steady(&self, member: &GroupConsumer, config: &GroupConfig) -> bool {
-        let is_written = |id| self.hosts.storage.0.appends.keys().any(|(_, it)| *it == id);
+        let is_written = |id| self.hosts.storage.appends.keys().any(|(_, it)| *it == id);
         let is_behind = self.is_behind(member);
         let mut positions = member.reading.iter().filter(|(id, _)| is_behind || is_written(**id));
-        let will_fail =
-            config.poison.0.at.is_some_and(|at| {
-                positions.any(|(_, reading)| reading.position <= Some(at.next()))
-            });
+        let will_fail = config
+            .poison
+            .at
+            .is_some_and(|at| positions.any(|(_, reading)| reading.position <= Some(at.next())));
         let keeps_up =
             member.work.len() <= 1 && member.work.iter().all(|it| is_written(it.partition));
         (keeps_up || is_behind) && !will_fail && !member.retries_commit(self.now)

@@ -19,7 +19,7 @@ impl Steady for SmallMap<(Subscriber, PartitionId), Read> {
     const ACTIVITY: Activity = Activity::Groups;
 
     fn steady_for(cluster: &Cluster, _: &[SkippedWrites]) -> SteadyTime {
-        let behind = cluster.hosts.storage.0.reads.iter().filter(|(_, read)| read.limit.is_some());
+        let behind = cluster.hosts.storage.reads.iter().filter(|(_, read)| read.limit.is_some());
         behind
             .map(|(key, read)| SteadyTime::until_task(cluster.steady_time_of_read(*key, read)))
             .collect()
@@ -41,7 +41,7 @@ impl Cluster {
         subscriber: Subscriber,
         partition: PartitionId,
     ) -> Option<&Read> {
-        self.hosts.storage.0.reads.get(&(subscriber, partition)).filter(|read| read.limit.is_some())
+        self.hosts.storage.reads.get(&(subscriber, partition)).filter(|read| read.limit.is_some())
     }
 
     /// Whether a member does not keep up with one of its partitions.
@@ -59,13 +59,13 @@ impl Cluster {
     ) -> Option<Range<Offset>> {
         let read = self.limited_read(subscriber, partition)?;
         let entries = self.readable(subscriber, partition, read.offset);
-        let fetchable = read.fetchable(read.offset, entries, &self.ledger.sizes.0);
+        let fetchable = read.fetchable(read.offset, entries, &self.ledger.sizes);
         Some(read.offset.plus(fetchable)..Offset(u32::MAX))
     }
 
     fn steady_time_of_read(&self, key: (Subscriber, PartitionId), read: &Read) -> Millis {
         let (subscriber, partition) = key;
-        let sizes = &self.ledger.sizes.0;
+        let sizes = &self.ledger.sizes;
         // The consumer first gets the records that it has read during the last skip.
         let has_arrived = read.next.is_none_or(|record| sizes.of(record) <= read.progress(record));
         if has_arrived || read.is_out_of_range || self.fast_forward() != FastForward::Full {
@@ -89,13 +89,13 @@ impl Cluster {
         let (Some(leader), Some(next)) = (self.acting_leader(partition), read.next) else {
             return Millis::MAX;
         };
-        let (log, sizes) = (&leader.log, &self.ledger.sizes.0);
+        let (log, sizes) = (&leader.log, &self.ledger.sizes);
         let earlier: u64 = log
             .range(log.start(), read.offset)
             .iter()
             .map(|entry| sizes.retained(entry.record))
             .sum();
-        let segment = self.deployment().capacity.0.topic(&self.config, partition).segment();
+        let segment = self.config().topic_sizes(partition).segment();
         let distance =
             (earlier + read.progress(next)).saturating_sub(sizes.deleted(next) + segment);
         sizes.time_to_write(next, distance).max(self.time_to_next_deletion())

@@ -38,7 +38,7 @@ impl Steady for LogTasks {
     const ACTIVITY: Activity = Activity::Retention;
 
     fn steady_for(cluster: &Cluster, writes: &[SkippedWrites]) -> SteadyTime {
-        let storage = &cluster.hosts.storage.0;
+        let storage = &cluster.hosts.storage;
         let Some(interval) = cluster.log_tasks().map(|task| task.interval).min() else {
             let first_use = DEFAULT_TIME.saturating_sub(cluster.now()).max(CHECK_LEAD);
             return SteadyTime::until_task(if storage.has_old_records {
@@ -80,8 +80,8 @@ impl Steady for LogTasks {
                 cluster.at_broker(task.broker, Broker::clean_logs);
             }
         }
-        if DEFAULT_TIME <= cluster.now() + CHECK_LEAD && !cluster.hosts.storage.0.has_old_records {
-            cluster.hosts.storage.0.has_old_records = true;
+        if DEFAULT_TIME <= cluster.now() + CHECK_LEAD && !cluster.hosts.storage.has_old_records {
+            cluster.hosts.storage.has_old_records = true;
             cluster.start_log_tasks();
         }
     }
@@ -126,16 +126,16 @@ struct LogTask {
 impl Cluster {
     pub(super) fn log_task_interval(&self, timer: BrokerTimer) -> Option<Millis> {
         match timer {
-            BrokerTimer::Retention => {
-                Some(self.deployment().brokers.retention_check_interval.0.unwrap_or(CHECK_INTERVAL))
-            }
+            BrokerTimer::Retention => Some(
+                self.config().broker_settings.retention_check_interval.unwrap_or(CHECK_INTERVAL),
+            ),
             BrokerTimer::Cleaner => Some(CLEANER_BACKOFF),
             _ => None,
         }
     }
 
     pub(super) fn upload_interval(&self) -> Millis {
-        self.deployment().brokers.remote_log_task_interval.0.unwrap_or(TASK_INTERVAL)
+        self.config().broker_settings.remote_log_task_interval.unwrap_or(TASK_INTERVAL)
     }
 
     fn log_tasks(&self) -> impl Iterator<Item = LogTask> {
@@ -152,7 +152,7 @@ impl Cluster {
     }
 
     fn times_to_file_removals(&self) -> impl Iterator<Item = Millis> {
-        self.hosts.storage.0.deleted.iter().map(|files| files.until.since(self.run_time()))
+        self.hosts.storage.deleted.iter().map(|files| files.until.since(self.run_time()))
     }
 
     fn until_next_log_task(&self) -> SteadyTime {
@@ -162,14 +162,14 @@ impl Cluster {
 
     fn total_limits(&self, partition: PartitionId) -> Limits {
         Limits {
-            sizes: self.deployment().capacity.0.topic(&self.config, partition),
+            sizes: self.config().topic_sizes(partition),
             time: Hosts::retention(&self.config, partition).time.unwrap_or(Millis::MAX),
         }
     }
 
     fn local_limits(&self, partition: PartitionId) -> Limits {
         let total = self.total_limits(partition);
-        self.deployment().tiering_of(&self.config, partition).map_or(total, |tiering| Limits {
+        self.config().tiering_of(partition).map_or(total, |tiering| Limits {
             sizes: tiering.local_sizes(total.sizes),
             time: tiering
                 .local_retention(Hosts::retention(&self.config, partition))
@@ -194,13 +194,13 @@ impl Cluster {
             .acting_leader(partition)
             .filter(|_| self.hosts.retains_bytes(&self.config, partition));
         leader.map_or(0, |leader| {
-            let spans = self.ledger.sizes.0.spans(leader.log.entries(), bytes);
+            let spans = self.ledger.sizes.spans(leader.log.entries(), bytes);
             let oldest = spans.first().map_or(self.run_time().timestamp(), |span| span.first);
             self.time_to_limit(
                 limits,
                 oldest,
                 bytes,
-                self.hosts.storage.0.growth(leader.broker, partition),
+                self.hosts.storage.growth(leader.broker, partition),
             )
         })
     }
@@ -235,8 +235,7 @@ impl Cluster {
 
     fn bytes_from(&self, partition: PartitionId, offset: Offset) -> u64 {
         let leader = self.acting_leader(partition);
-        leader
-            .map_or(0, |leader| self.ledger.sizes.0.sum(leader.log.range(offset, leader.log.end())))
+        leader.map_or(0, |leader| self.ledger.sizes.sum(leader.log.range(offset, leader.log.end())))
     }
 
     /// Whether checks leave the end of the record that stands for skipped writes. It keeps its age and its distance from the log end.
@@ -249,12 +248,12 @@ impl Cluster {
 
     /// For how long at least a check deletes nothing of a replica.
     fn time_without_deletion(&self, partition: PartitionId, replica: &Replica) -> Millis {
-        let (storage, log) = (&self.hosts.storage.0, &replica.log);
+        let (storage, log) = (&self.hosts.storage, &replica.log);
         let (limits, bytes) =
             (self.local_limits(partition), storage.log(replica.broker, partition));
         let growth = storage.growth(replica.broker, partition);
         if self.hosts.retains_bytes(&self.config, partition) && bytes.stored + growth > 0 {
-            let spans = self.ledger.sizes.0.stored_spans(log.entries(), bytes);
+            let spans = self.ledger.sizes.stored_spans(log.entries(), bytes);
             let (size, newest) = limits.sizes.first_segment(&spans);
             return self.time_to_limit(limits, newest, bytes.stored.saturating_sub(size), growth);
         }
@@ -262,10 +261,10 @@ impl Cluster {
         else {
             return Millis::MAX;
         };
-        let retention = topic.retention.0;
+        let retention = topic.retention;
         if retention.size.is_some()
             || self.is_tiered(partition)
-            || topic.compaction_lag.0 != CompactionLag::default()
+            || topic.compaction_lag != CompactionLag::default()
         {
             0
         } else if retention.policy.allows_deletion() {

@@ -15,7 +15,7 @@ impl Steady for Storage {
     const ACTIVITY: Activity = Activity::Copies;
 
     fn steady_for(cluster: &Cluster, _: &[SkippedWrites]) -> SteadyTime {
-        let storage = &cluster.hosts.storage.0;
+        let storage = &cluster.hosts.storage;
         if storage.bursts.values().any(|(left, _)| *left > 0) {
             return SteadyTime::NONE;
         }
@@ -41,17 +41,17 @@ impl Cluster {
         if share.limited_by == LimitedBy::Writes {
             return Millis::MAX;
         }
-        let log = self.hosts.storage.0.log(flow.follower, partition);
+        let log = self.hosts.storage.log(flow.follower, partition);
         let is_inside_entry = log.next.is_some_and(|it| {
             log.received < (self.ledger.size_of(it) + bytes_in(share.rate, MARGIN)) as i64
         });
-        let has_waited = self.ledger.clock.0.last_skip().is_none_or(|at| at + MARGIN <= self.now);
+        let has_waited = self.ledger.clock.last_skip().is_none_or(|at| at + MARGIN <= self.now);
         if flow.is_in_sync || !(is_inside_entry || has_waited) {
             return 0;
         }
         let part = self.hosts.log_size(flow.leader, partition) / SKIPS_PER_COPY;
         let time = |bytes| catch_up_time(bytes, share.rate, flow.write_rate).unwrap_or(Millis::MAX);
-        time(self.backlog_of(transfer).saturating_sub(self.hosts.storage.0.tolerance(partition)))
+        time(self.backlog_of(transfer).saturating_sub(self.hosts.storage.tolerance(partition)))
             .min(time(part).max(2 * PERIOD))
     }
 
@@ -74,20 +74,17 @@ impl Cluster {
         if source.high_watermark() <= end {
             return Some(0);
         }
-        let committed = self.ledger.sizes.0.sum(source.range(end, source.high_watermark()));
+        let committed = self.ledger.sizes.sum(source.range(end, source.high_watermark()));
         time_for(
-            committed.saturating_add_signed(
-                -self.hosts.storage.0.log(flow.follower, partition).received,
-            ),
+            committed
+                .saturating_add_signed(-self.hosts.storage.log(flow.follower, partition).received),
             share.rate,
         )
     }
 
     fn times_until_full(&self) -> impl Iterator<Item = Millis> {
-        let dirs = self
-            .brokers
-            .iter()
-            .flat_map(|it| (1..=self.deployment().log_dirs).map(|dir| (it.id, dir)));
+        let dirs =
+            self.brokers.iter().flat_map(|it| (1..=self.config().log_dirs).map(|dir| (it.id, dir)));
         dirs.filter_map(|(broker, dir)| {
             let free = self
                 .hosts
@@ -98,7 +95,7 @@ impl Cluster {
                 free,
                 self.hosts
                     .logs_in(broker, dir)
-                    .map(|(id, _)| self.hosts.storage.0.growth(broker, id))
+                    .map(|(id, _)| self.hosts.storage.growth(broker, id))
                     .sum(),
             )
         })

@@ -82,10 +82,10 @@ impl Cluster {
                 TimerKind::Periodic(self.upload_interval())
             }
             Timer::OffsetsRetention => {
-                TimerKind::Periodic(self.deployment().brokers.offsets_retention_check_interval)
+                TimerKind::Periodic(self.config().broker_settings.offsets_retention_check_interval)
             }
             // A log that gets no more writes is written back during the skip.
-            Timer::Writeback(id, partition) if self.hosts.storage.0.growth(id, partition) == 0 => {
+            Timer::Writeback(id, partition) if self.hosts.storage.growth(id, partition) == 0 => {
                 TimerKind::Deferrable
             }
             Timer::Client(_, ClientTimer::Again) => TimerKind::Cycle,

@@ -82,12 +82,12 @@ impl Cluster {
             newest,
             later: Vec::new(),
         };
-        let mut appends = self.hosts.storage.0.appends.keys();
+        let mut appends = self.hosts.storage.appends.keys();
         let Some(&(leader, _)) = appends.find(|(_, id)| *id == partition) else {
             let has_failed = completed.appends.is_empty() && self.ledger.size_of(newest) > 0;
             // The batches that were in flight when the outage began have an unknown result, and later ones usually don't.
             let is_typical = matches!(completed.outcome, ProduceOutcome::Refused(_))
-                || self.hosts.storage.0.changed_at + 2 * BACKLOG_MAX < self.now
+                || self.hosts.storage.changed_at + 2 * BACKLOG_MAX < self.now
                 || self.fast_forward() == FastForward::Basic;
             return (has_failed && is_typical && !self.accepts_writes(partition, acks))
                 .then_some(failed);
@@ -105,9 +105,9 @@ impl Cluster {
         };
         // New writes would get the timestamps of a record from before a gap in the traffic.
         let since = (log.end().0 - offset.0) as Millis * load.interval;
-        let written = self.ledger.sizes.0.time_of(record, u64::MAX)?;
+        let written = self.ledger.sizes.time_of(record, u64::MAX)?;
         // The wait of a consumer that is behind follows from the times of the bytes, which are even within a record.
-        let has_other_rate = !self.hosts.storage.0.reads.is_empty()
+        let has_other_rate = !self.hosts.storage.reads.is_empty()
             && self.traffic().running_sources().any(|source| {
                 self.ledger.sent_at(record) < source.started_at()
                     && source.partitions().any(|id| id == partition)
@@ -148,14 +148,15 @@ impl Cluster {
     ) -> Option<Range<Offset>> {
         let leader = self.acting_leader(partition)?;
         let log = &leader.log;
-        let has_writeback = self.kafka.has_writeback() && self.deployment().brokers.has_writeback;
+        let has_writeback =
+            self.kafka.has_writeback() && self.config().broker_settings.has_writeback;
         let (mut start, mut end) = if self.holds_records(partition) {
             (log.high_watermark(), log.end())
         } else {
             (log.local_start(), log.high_watermark())
         };
         for replica in self.brokers.iter().filter_map(|broker| broker.replica(partition)) {
-            let transfer = self.hosts.storage.0.transfer(replica.broker, partition);
+            let transfer = self.hosts.storage.transfer(replica.broker, partition);
             if replica.broker == leader.broker
                 || transfer.is_some_and(|copy| copy.share.limited_by == LimitedBy::Writes)
             {
@@ -168,14 +169,14 @@ impl Cluster {
         }
         let is_basic = self.fast_forward() == FastForward::Basic;
         if is_basic || self.is_remote_storage_down() {
-            start = start.max(self.hosts.remote.0.uploaded(partition, log).0);
+            start = start.max(self.hosts.remote.uploaded(partition, log).0);
         }
         if !is_basic && self.has_traffic() && !self.holds_records(partition) {
             // New writes follow those of earlier skips.
             let newest = log.entries().iter().rev().take(TYPICAL_RECORDS_MAX);
             let later = newest
                 .take_while(|entry| {
-                    self.ledger.sizes.0.added(entry.record) == 0
+                    self.ledger.sizes.added(entry.record) == 0
                         || [writer, self.writer_of(entry.record)].contains(&Writer::Mirror)
                 })
                 .count();
@@ -243,7 +244,7 @@ impl Cluster {
     fn has_steady_latency(&self, partition: PartitionId) -> bool {
         let mut latencies = self.ledger.ack_latencies_of(partition).rev();
         latencies.next() == latencies.next()
-            || self.hosts.storage.0.changed_at + BACKLOG_MAX < self.now
+            || self.hosts.storage.changed_at + BACKLOG_MAX < self.now
     }
 
     /// The newest batch of a partition's traffic that has its result.
@@ -275,12 +276,12 @@ impl Cluster {
 
     /// Appends bytes whose timestamps span a time. The followers have yet to fetch them.
     pub(crate) fn add_writes(&mut self, writes: &SkippedWrites, bytes: u64, time: Millis) {
-        self.ledger.sizes.0.extend(writes.record, bytes, time, &writes.later);
-        self.ledger.sizes.0.add_weight(writes.newest, bytes);
+        self.ledger.sizes.extend(writes.record, bytes, time, &writes.later);
+        self.ledger.sizes.add_weight(writes.newest, bytes);
         let Some((leader, offset)) = writes.place else { return };
         let replicas = self.brokers.iter().filter_map(|broker| broker.replica(writes.partition));
         for replica in replicas.filter(|replica| offset < replica.log.end()) {
-            let log = self.hosts.storage.0.log_mut(replica.broker, writes.partition);
+            let log = self.hosts.storage.log_mut(replica.broker, writes.partition);
             if replica.broker == leader {
                 log.stored += bytes
             } else {

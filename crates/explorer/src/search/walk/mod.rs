@@ -325,6 +325,11 @@ impl<M: Model> Walk<M> {
         steps.reverse();
         let layer = self.layers.layer_of(end);
         let (faults, operations) = (self.layers.faults_of(layer), self.layers.operations_of(layer));
-        Schedule { start: self.state(at), steps, faults: faults as u32, operations: operations as u32 }
+        Schedule {
+            start: self.state(at),
+            steps,
+            faults: faults as u32,
+            operations: operations as u32,
+        }
     }
 }

@@ -2,19 +2,19 @@
 
 use highwater_protocol::BrokerId;
 use highwater_protocol::control::heartbeat::{
-    BrokerControlState, BrokerHeartbeatState, Heartbeat, HeartbeatWish, Leaderships,
-    MetadataOffset, all_active_have_applied, next_state, reply,
+    BrokerControlState, BrokerHeartbeatState, Heartbeat, Leaderships, MetadataOffset, WantedState,
+    all_active_have_applied, next_state, reply,
 };
 
 use crate::harness::compare::Answer;
 use crate::harness::fields::{self, Fields};
 use crate::harness::text::{Failure, Row, Step};
 
-const WISH: &[(&str, HeartbeatWish)] = &[
-    ("run", HeartbeatWish::Run),
-    ("fence", HeartbeatWish::Fence),
-    ("shut-down", HeartbeatWish::ShutDown),
-    ("fence-and-shut-down", HeartbeatWish::FenceAndShutDown),
+const WANTED_STATES: &[(&str, WantedState)] = &[
+    ("run", WantedState::Run),
+    ("fence", WantedState::Fence),
+    ("shut-down", WantedState::ShutDown),
+    ("fence-and-shut-down", WantedState::FenceAndShutDown),
 ];
 
 const LEADS: &[(&str, Leaderships)] = &[("none", Leaderships::None), ("some", Leaderships::Some)];
@@ -118,7 +118,7 @@ fn heartbeat(
     given: &mut Fields,
 ) -> Result<Answer, String> {
     let heartbeat = Heartbeat {
-        wish: given.choice("wish", WISH)?.unwrap_or(HeartbeatWish::Run),
+        wanted: given.choice("wanted", WANTED_STATES)?.unwrap_or(WantedState::Run),
         metadata_offset: MetadataOffset(given.number("offset")?.unwrap_or(0)),
         registration_offset: MetadataOffset(given.number("registration")?.unwrap_or(0)),
         leaderships: given.choice("leads", LEADS)?.unwrap_or(Leaderships::None),

@@ -147,7 +147,7 @@ pub(super) fn instead_of(
         GroupDecision::ResetToLatest
         | GroupDecision::NotReset(_)
         | GroupDecision::ResetAfterDeletion
-            if config.reset == LogEdge::Earliest && !config.never_resets.0 =>
+            if config.reset == LogEdge::Earliest && !config.never_resets =>
         {
             let (_, poll) = spared.find(&|fact| spared.is_poll(fact))?;
             let reset = spared
@@ -351,7 +351,7 @@ pub(super) fn exit(reading: &Reading<'_>, until: usize) -> Option<Decision> {
         ) && run.position_of(event.id) <= Some(until)
     })?;
     let position = run.position_of(stop.id)?;
-    let poison = reading.group.config().poison.0;
+    let poison = reading.group.config().poison;
     run.events_at(position).iter().find_map(|event| match event.fact {
         Fact::PositionUnknown { .. } => reading.decided((member, event), GroupDecision::NotReset),
         Fact::WorkFailed { times, .. } if times > poison.retries && !poison.is_put_aside => {

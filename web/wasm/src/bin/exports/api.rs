@@ -167,7 +167,7 @@ pub fn stress(settings: &str, options: JsValue) -> Result<String, JsError> {
 /// The text without what a copy from a terminal or a note adds to it. Its lines keep their numbers.
 #[wasm_bindgen(js_name = cleanText)]
 pub fn clean_text(text: &str) -> Result<String, JsError> {
-    Ok(encoding::decode(text.as_bytes())?)
+    Ok(encoding::clean(text)?)
 }
 
 /// Validates the value of a figure's `controls` attribute.
@@ -211,7 +211,7 @@ impl ParsedScenario {
             brokers: scenario
                 .brokers()
                 .iter()
-                .map(|id| scenario.deployment().node_ids.get(*id))
+                .map(|id| scenario.config().node_ids.get(*id))
                 .collect(),
             topics: topics.collect(),
             contrast: self.sides().map(|side| side.write()).collect(),

@@ -63,8 +63,8 @@ pub fn edit_figure(
     Ok(highwater_editor::edit_figure(named.as_deref().unwrap_or(text), &from_value(edit)?))
 }
 
-/// A `Result` of a file's text or the line of its first invalid byte.
-#[wasm_bindgen]
-pub fn decode(bytes: &[u8]) -> Result<JsValue, JsValue> {
-    Ok(to_value(&encoding::decode(bytes).map_err(|error| error.line))?)
+/// A `Result` of a scenario file's text, or of the first line with a statement that could not be decoded.
+#[wasm_bindgen(js_name = cleanFile)]
+pub fn clean_file(text: &str) -> Result<JsValue, JsValue> {
+    Ok(to_value(&encoding::clean(text).map_err(|error| error.line))?)
 }

@@ -39,7 +39,6 @@ pub(crate) struct Summary {
 
 impl Summary {
     pub(crate) fn of(input: &Input<'_>) -> Parsed<Summary> {
-        input.refuse_other_format()?;
         let mut summary = Summary::default();
         let (mut time, mut flood) = (SnapshotTime::default(), Flood::default());
         input.for_each_chunk(&mut |chunk| {

@@ -10,8 +10,7 @@ use highwater_scenario::outcome::user_partitions;
 use highwater_scenario::settings::Setting;
 use highwater_scenario::sweep::RF_MAX;
 use highwater_scenario::{Settings, Timeline};
-
-use crate::cause::{Cause, DecisionKind, GroupDecision, Question};
+use highwater_storyboard::cause::{Cause, DecisionKind, GroupDecision, Question};
 
 type Sentence = fn(Lang) -> String;
 
@@ -100,7 +99,7 @@ fn settings_behind(question: Option<Question>) -> &'static [Setting] {
 
 /// What else the cause of a run depends on, as a scenario's text names it. A replay does not change these.
 #[must_use]
-pub fn not_replayed(run: &Timeline, cause: &Cause) -> &'static [&'static str] {
+pub(super) fn not_replayed(run: &Timeline, cause: &Cause) -> &'static [&'static str] {
     use GroupDecision::*;
     if fills_disk(run) {
         return &["disk.size", "retention.ms", "retention.bytes"];

@@ -7,9 +7,9 @@ use highwater_messages::{Lang, moments as words};
 use highwater_scenario::settings::Setting;
 use highwater_scenario::{Settings, Timeline};
 use highwater_storyboard::cause::Cause;
-use highwater_storyboard::remedies::{Remedy, not_replayed};
 
-use crate::advice::{helps, is_gain, main_outage};
+use super::remedies::{Remedy, not_replayed};
+use super::{harm_to_prevent, helps, is_gain};
 
 pub enum Prevention {
     /// Some replays have no result yet.
@@ -123,17 +123,4 @@ fn reduces(comparison: &Comparison) -> bool {
     let harms_records = |cost: &Measure| comparison.now.harm(*cost) == Some(Harm::Records);
     comparison.before.worst_harm().is_some_and(|harm| comparison.gains().contains(&harm))
         && !comparison.drawbacks().iter().any(harms_records)
-}
-
-/// The worst harm. `Lost` stands for any harm to records, and an outage for the traffic that fails in it.
-pub(crate) fn harm_to_prevent(run: &Assessment) -> Option<Measure> {
-    if run.harms_records() {
-        return Some(Measure::Lost);
-    }
-    match run.worst_harm()? {
-        harm @ (Measure::Rejected | Measure::Unknown) if run.is_live => {
-            main_outage(run).or(Some(harm))
-        }
-        harm => Some(harm),
-    }
 }

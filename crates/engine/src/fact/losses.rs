@@ -7,7 +7,7 @@ use crate::config::PartitionId;
 use crate::event::EventId;
 use crate::verdict::{Loss, LostBy, Verdict};
 
-macro_rules! promises {
+macro_rules! losses {
     ($next:ident $($rest:ident)*; $($before:tt)*) => { $next! { $($rest)*; $($before)* { past;
 
     /// An invariant was broken.
@@ -19,6 +19,15 @@ macro_rules! promises {
         because: past.broken(verdict),
     }
 
+/// Records that a leader lacked are back, because a replica that had not truncated them leads now.
+#[doc(hidden)]
+Restored { batch: BatchId, partition: PartitionId, broker: BrokerId } => {
+    name: "restored",
+    category: Category::Election,
+    weight: Landmark,
+    rule: Rule::Nobodys,
+    because: past.caused().with(past.appended(*batch)),
+}
     } } };
 }
 

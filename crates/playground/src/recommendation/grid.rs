@@ -1,19 +1,17 @@
 //! The smallest change of settings that would have avoided a loss or an outage, and its price.
 
-use highwater_assessment::assessment::{self, Assessment, Details, Measure, Status, Undecided};
+use highwater_assessment::assessment::{Assessment, Details, Measure, Status, Undecided};
 use highwater_assessment::changed::differing_settings;
 use highwater_assessment::comparison::{Comparison, Length};
 use highwater_messages::Lang;
 use highwater_messages::assessment::{better_cells_differ, shortens_read_outage};
 use highwater_messages::metadata;
 use highwater_messages::playground::{self as words, Text};
-use highwater_protocol::lag::Millis;
 use highwater_scenario::Settings;
 use highwater_scenario::model::Scenario;
 use highwater_trials::grid::{settings_to_play, slider_position};
 
-/// A shorter pause of writes does not count as an outage.
-pub const OUTAGE_MS: Millis = assessment::OUTAGE_MS;
+use super::{helps, is_gain, longest_wait, main_outage};
 
 /// The sentence below the grid.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -81,43 +79,6 @@ pub fn recommend(
         change: Some((*settings, differing_settings(scenario, current, settings, lang))),
         text,
     })
-}
-
-/// Whether another run keeps its records, and avoids a problem or most of an outage.
-pub(crate) fn helps(problem: Measure, now: &Assessment, other: &Assessment) -> bool {
-    other.keeps_records()
-        && match problem {
-            Measure::WithoutWrites | Measure::WithoutReads => halves_outage(now, other),
-            _ => other.harm(problem).is_none(),
-        }
-}
-
-/// Whether the second run of a comparison gains in a problem of the first, or in a harm that is at least as bad.
-pub(crate) fn is_gain(problem: Measure, comparison: &Comparison) -> bool {
-    let harmed = &comparison.before;
-    comparison.gains().iter().any(|gain| {
-        *gain == problem
-            || harmed.harm(*gain).is_some() && harmed.harm(*gain) >= harmed.harm(problem)
-    })
-}
-
-/// The outage to shorten. Even one that is no harm is worth a try.
-pub(crate) fn main_outage(run: &Assessment) -> Option<Measure> {
-    if run.blocks_mainly_reads() {
-        return Some(Measure::WithoutReads);
-    }
-    (run.writes.waits_for.is_some() || run.outcome.without_writes >= OUTAGE_MS)
-        .then_some(Measure::WithoutWrites)
-}
-
-/// Whether another run is worth recommending. Turning an outage of writes into one of reads does not shorten it.
-fn halves_outage(now: &Assessment, other: &Assessment) -> bool {
-    other.waits_for().is_none()
-        && (now.waits_for().is_some() || 2 * longest_wait(other) <= longest_wait(now))
-}
-
-fn longest_wait(run: &Assessment) -> Millis {
-    run.outcome.without_writes.max(run.outcome.without_reads)
 }
 
 /// Orders changes: few settings first, then those that keep durability, then small steps.
