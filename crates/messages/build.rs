@@ -41,7 +41,7 @@ fn main() -> Result<(), Box<dyn Error>> {
     let keys = highwater_catalog::keys(catalog::KEYS)?;
     fs::write(folder.join("keys.rs"), table(&keys)?)?;
     fs::write(folder.join("messages.rs"), messages(&keys)?)?;
-    // The page fetches its catalogue, so editing a sentence or a title must not rebuild its modules.
+    // The page fetches its catalog, so editing a sentence or a title must not rebuild its modules.
     #[cfg(feature = "embedded")]
     {
         let scenarios = "../../scenarios";

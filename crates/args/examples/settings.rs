@@ -10,7 +10,7 @@ use highwater_protocol::version::{MetadataMode, Release, Rule};
 use highwater_scenario::Generations;
 use highwater_scenario::settings::{Kind, Row, Scope, Setting};
 
-const COMMAND: &str = "cargo run -p highwater-args --example settings";
+const COMMAND: &str = "cargo xtask generate";
 
 fn main() -> io::Result<()> {
     files().into_iter().try_for_each(|(path, text)| fs::write(path, text))

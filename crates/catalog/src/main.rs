@@ -1,4 +1,4 @@
-//! `highwater-catalog DIR` writes the compiled catalogues into a folder, for the page to load. Without an argument, it
+//! `highwater-catalog DIR` writes the compiled catalogs into a folder, for the page to load. Without an argument, it
 //! updates `keys.txt`.
 
 use std::error::Error;

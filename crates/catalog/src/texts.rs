@@ -1,12 +1,12 @@
-//! The files of the catalogues.
+//! The files of the catalogs.
 
 use crate::WordMistake;
 
 /// The English help of each word of the scenario language, as JSON.
 pub const REFERENCE_EN: &str = include_str!("../reference/en.json");
 
-/// A catalogue is `en.txt` or `ko.txt`, followed by the file of that name in each of these folders.
-macro_rules! catalogues {
+/// A catalog is `en.txt` or `ko.txt`, followed by the file of that name in each of these folders.
+macro_rules! catalogs {
     ($($folder:literal),*) => {
         /// English, whose keys name the values that there are.
         pub const EN: &str = concat!($(include_str!(concat!("../", $folder, "en.txt"))),*);
@@ -21,7 +21,7 @@ macro_rules! catalogues {
     };
 }
 
-catalogues!(
+catalogs!(
     "",
     "applications/",
     "assessment/",
@@ -74,16 +74,16 @@ pub(crate) fn storyboard_files() -> impl Iterator<Item = &'static str> {
 }
 
 impl WordMistake {
-    /// The error with its file and its line there, given the catalogue: `en.txt` or `ko.txt`.
+    /// The error with its file and its line there, given the catalog: `en.txt` or `ko.txt`.
     #[must_use]
-    pub fn located(&self, catalogue: &str) -> String {
+    pub fn located(&self, catalog: &str) -> String {
         let mut line = self.line;
-        for (name, text) in FILES.iter().filter(|(name, _)| name.ends_with(catalogue)) {
+        for (name, text) in FILES.iter().filter(|(name, _)| name.ends_with(catalog)) {
             if line <= text.lines().count() {
                 return format!("{name}, line {line}: {}", self.right);
             }
             line -= text.lines().count();
         }
-        format!("the end of {catalogue}: {}", self.right)
+        format!("the end of {catalog}: {}", self.right)
     }
 }

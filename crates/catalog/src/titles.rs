@@ -10,7 +10,7 @@ use crate::Key;
 
 const SEPARATOR: &str = " | ";
 
-/// The packed catalogue of `language` (`en` or `ko`), with the titles of the library in `scenarios`.
+/// The packed catalog of `language` (`en` or `ko`), with the titles of the library in `scenarios`.
 ///
 /// # Errors
 /// Names the file that is unreadable or has no usable title.

@@ -305,8 +305,8 @@ fn an_error_names_the_file_that_has_it() {
 fn the_manual_shows_the_current_output() {
     let (described, quorum) = (format!("{CASES}/bom.txt"), format!("{CASES}/three-voters.txt"));
     for (manual, lang) in [
-        (include_str!("../../../docs/before.md"), "en"),
-        (include_str!("../../../docs/ko/before.md"), "ko"),
+        (include_str!("../../../docs/my-cluster.md"), "en"),
+        (include_str!("../../../docs/ko/my-cluster.md"), "ko"),
     ] {
         let output = highwater(&["before", "restart", "2", &described, &quorum, "--lang", lang]);
         let example = manual.split("```").find_map(|block| block.strip_prefix("text\n")).unwrap();

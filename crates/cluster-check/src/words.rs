@@ -1,4 +1,4 @@
-//! Chooses the catalogue entries for precautions.
+//! Chooses the catalog entries for precautions.
 
 use highwater_messages::{Lang, before as text};
 

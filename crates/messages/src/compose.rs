@@ -183,7 +183,7 @@ pub(crate) use text;
 macro_rules! messages {
     ($($(#[$attribute:meta])* $name:ident($($value:ident),*) = $key:ident;)*) => {$(
         $(#[$attribute])*
-        #[doc = concat!("The catalogue entry `", stringify!($key), "`.")]
+        #[doc = concat!("The catalog entry `", stringify!($key), "`.")]
         #[must_use]
         pub fn $name(lang: $crate::Lang, $($value: impl std::fmt::Display),*) -> String {
             $crate::compose::text!(lang, $key { $($value: &$value.to_string()),* })

@@ -10,7 +10,7 @@ macro_rules! site_texts {
         #[derive(Clone, Copy, PartialEq, Eq, Debug)]
         #[non_exhaustive]
         pub enum SiteText {
-            $(#[doc = concat!("The catalogue entry `", stringify!($key), "`.")] $name,)*
+            $(#[doc = concat!("The catalog entry `", stringify!($key), "`.")] $name,)*
         }
 
         impl SiteText {

@@ -68,11 +68,11 @@ fn main() -> Result<(), Box<dyn Error>> {
 #[test]
 fn the_list_is_current() {
     let list = fs::read_to_string(PATH).unwrap();
-    assert!(digests(&list).unwrap() == list, "out of date: cargo run --example digests");
+    assert!(digests(&list).unwrap() == list, "out of date: cargo xtask generate");
 }
 
 #[test]
 fn the_list_for_releases_is_current() {
     let list = fs::read_to_string(RELEASES_PATH).unwrap();
-    assert!(release_digests().unwrap() == list, "out of date: cargo run --example digests");
+    assert!(release_digests().unwrap() == list, "out of date: cargo xtask generate");
 }

@@ -220,7 +220,7 @@ fn every_expectation_can_fail() {
     assert!(count >= 540, "{count}");
 }
 
-/// What the catalogue says of a record, by generation.
+/// What the catalog says of a record, by generation.
 fn is_lost(slug: &str, record: &str, generation: Generation) -> bool {
     let timeline = play(&Rc::new(load(slug)), generation);
     let ledger = timeline.last().ledger();

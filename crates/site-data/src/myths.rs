@@ -1,7 +1,7 @@
 //! Sentences that are repeated everywhere and are wrong, or no longer right: a page with what is the case, and a figure that
 //! plays it.
 //!
-//! The verdict is written in the catalogue, but not without a witness: each names expectations of a scenario that say the same, and a
+//! The verdict is written in the catalog, but not without a witness: each names expectations of a scenario that say the same, and a
 //! test plays them in every release that the verdict is about.
 
 use std::rc::Rc;

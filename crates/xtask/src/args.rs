@@ -26,6 +26,7 @@ usage: cargo xtask <task> [options]
                                  play random clusters and faults; `simulate --help` says more
   size [--no-build]              everything that a visit loads, against its budget
   tidy                           dependency direction, unused rules, file lengths and the like
+  generate                       rewrite the catalog's keys, the reference of settings and the digests
   bench-engine REVISION          the engine's speed against a git revision; fails 10 % below it
   lab …                          play scenarios on real Kafka clusters; `lab help` says more
   setup [--lint]                 install what the other tasks would, or only what the linters need
@@ -39,7 +40,7 @@ $HIGHWATER_SITE is the base URL for any task that builds; $HIGHWATER_CARDS=off s
 $CHROME and $FIREFOX name browsers that are not on PATH.
 Exit codes: 0 done, 1 something failed, 2 wrong command line.";
 
-const TASKS: [&str; 14] = [
+const TASKS: [&str; 15] = [
     "serve",
     "test",
     "build",
@@ -48,6 +49,7 @@ const TASKS: [&str; 14] = [
     "simulate",
     "size",
     "tidy",
+    "generate",
     "bench-engine",
     "lab",
     "setup",

@@ -62,6 +62,7 @@ fn run(args: &Args) -> Result<()> {
         "test" => suites::run(places, args),
         "bench-engine" => bench_engine::run(places, &args.words[0]),
         "tidy" => tidy::run(places),
+        "generate" => generate(places),
         "size" => page::size(places),
         "lab" => run_package(places, "highwater-lab", &args.words),
         "simulate" => run_package(places, "highwater-random-tests", &args.words),
@@ -70,6 +71,13 @@ fn run(args: &Args) -> Result<()> {
             Ok(())
         }
     }
+}
+
+/// The keys come first, because the other programs don't compile with outdated ones.
+fn generate(places: &Places) -> Result<()> {
+    let programs = [["--package", "highwater-catalog"], ["--example", "settings"], ["--example", "digests"]];
+    let installed = child::Programs::new(places)?;
+    programs.iter().try_for_each(|it| child::run(installed.command("cargo").arg("run").args(it)))
 }
 
 /// Hands over to a package's own program, which is compiled for those who want it only.

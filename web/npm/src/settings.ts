@@ -1,4 +1,4 @@
-// Written by `cargo run -p highwater-args --example settings`.
+// Written by `cargo xtask generate`.
 
 /** Kafka releases with the same replication rules. */
 export type Generation = "hw" | "kip101" | "kip279" | "kip320" | "strict" | "elr";

@@ -45,7 +45,7 @@ export class AddressField {
     if (!this.own || "highwaterEmbedOnly" in globalThis) {
       return element("details", {}, element("summary", {}, ownCopy), ...withCode(ownCopySteps));
     }
-    return element("a", { href: `${this.own}docs/${this.lang === "ko" ? "ko/" : ""}github-pages.html`, target: "_blank", rel: "noopener" }, ownCopy);
+    return element("a", { href: `${this.own}docs/${this.lang === "ko" ? "ko/" : ""}deployment.html`, target: "_blank", rel: "noopener" }, ownCopy);
   }
 
   private update(): void {

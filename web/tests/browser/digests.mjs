@@ -1,4 +1,4 @@
-// The digests of native runs, which `cargo run --example digests` pins.
+// The digests of native runs, which `cargo xtask generate` pins.
 
 import { readFileSync } from "node:fs";
 

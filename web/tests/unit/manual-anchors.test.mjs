@@ -9,12 +9,13 @@ import { register } from "tsx/esm/api";
 import { atLeast } from "../support/found.mjs";
 import { pagesIn, read } from "../support/manual.mjs";
 import { missing, released } from "../support/released.mjs";
+import { MOVED_PAGES } from "../../tooling/build/moved-pages.ts";
 
 register();
 const { parse, render } = await import("../../tooling/build/markdown.ts");
 
 const PAGES = [...pagesIn("docs"), ...pagesIn("docs/ko"), "README.md", "README.ko.md", "ARCHITECTURE.md", "CHANGELOG.md", "CONTRIBUTING.md"];
-const RELEASED = atLeast(30, released("calls", "anchors.txt").split("\n").map((line) => line.split(" ")));
+const RELEASED = atLeast(30, released("calls", "anchors.txt").split("\n").map((line) => line.replace(/[^/ ]+(?=\.md)/, (name) => MOVED_PAGES[name] ?? name).split(" ")));
 
 const source = (path) => parse(path, read(path));
 const anchorsOnGitHub = (path) => source(path).headings.flatMap(({ id, formerIds }) => [id, ...formerIds]);

@@ -158,7 +158,7 @@ test("both indexes list every page", () => {
 function untranslatable(path) {
   const tokens = tokensOf(path);
   const mask = ({ language, text }) => (language === "hw" ? text.replace(/"[^"\n]*"/g, '""') : language === "sh" ? text.replace(/(^|\s)# .*/g, "$1#") : text);
-  const inEnglish = ({ language, text }) => ({ language, text: language === "text" && path.endsWith("/before.md") ? "" : text.replace("--kafka 3.9 --lang ko", "--kafka 3.9") });
+  const inEnglish = ({ language, text }) => ({ language, text: language === "text" && path.endsWith("/my-cluster.md") ? "" : text.replace("--kafka 3.9 --lang ko", "--kafka 3.9") });
   const spans = tokens.flatMap(({ children }) => children ?? []).filter(({ type }) => type === "code_inline");
   return {
     headings: tokens.filter(({ type }) => type === "heading_open").map(({ tag }) => tag),

@@ -4,6 +4,7 @@ import { existsSync, readdirSync, readFileSync } from "node:fs";
 
 import type { Lang } from "../../publish/share/subject.ts";
 import { escapeHtml, isFigure, MESSAGES, pageName, parse, plainText, render, resolveLink, type Source } from "./markdown.ts";
+import { MOVED_PAGES } from "./moved-pages.ts";
 import { writePage } from "./page.ts";
 import { write } from "./site.ts";
 
@@ -62,6 +63,10 @@ export function writeManual(): void {
   const originals = names.filter((name) => name.endsWith(".md")).map((name) => readSource(`docs/${name}`));
   for (const [lang, folder] of [["en", "docs"], ["ko", "docs/ko"]] as const) {
     const index = translated(readSource("docs/README.md"), lang);
-    for (const original of originals) writePage(`${folder}/${pageName(original.path)}`, "manual", lang, pageValues(original, index, lang));
+    for (const original of originals) {
+      const [name, values] = [pageName(original.path), pageValues(original, index, lang)];
+      const former = Object.keys(MOVED_PAGES).filter((page) => `${MOVED_PAGES[page]}.html` === name).map((page) => `${page}.html`);
+      for (const address of [name, ...former]) writePage(`${folder}/${address}`, "manual", lang, values);
+    }
   }
 }

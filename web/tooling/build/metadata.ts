@@ -4,6 +4,7 @@ import { readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join, posix, sep } from "node:path";
 
 import { CARD } from "./cards.ts";
+import { MOVED_PAGES } from "./moved-pages.ts";
 
 /** Released addresses, and the pages that they are copies of. */
 const COPIES: Partial<Record<string, string>> = { "workbench.html": "index.html", "en/index.html": "en/learn.html" };
@@ -75,7 +76,7 @@ export function writeMetadata(site: string, base?: URL): void {
   const listed = new Set<string>();
   for (const path of [...files].filter((path) => path.endsWith(".html"))) {
     const isTranslated = () => readFileSync(join(site, "docs/ko", posix.basename(path)), "utf8").includes('<article lang="ko">');
-    const page = path.startsWith("docs/") ? describeManualPage(path, isTranslated()) : describePage(COPIES[path] ?? path, files);
+    const page = path.startsWith("docs/") ? describeManualPage(path.replace(/[^/]+(?=\.html$)/, (name) => MOVED_PAGES[name] ?? name), isTranslated()) : describePage(COPIES[path] ?? path, files);
     writeFileSync(join(site, path), addTags(readFileSync(join(site, path), "utf8"), path, page, base));
     if (!UNLISTED.includes(path)) listed.add(page.canonical);
   }

@@ -11,7 +11,7 @@ import { data } from "./data.ts";
 import { address } from "./page.ts";
 import { read, staging, write } from "./site.ts";
 
-const CONTRIBUTOR_PAGES = ["lab", "performance", "vectors"];
+const CONTRIBUTOR_PAGES = ["lab", "performance"];
 
 const readPage = (path: string) => parse(read(path).toString(), { blockTextElements: { script: false, noscript: false } });
 const textOf = (element: HTMLElement | null | undefined) => element?.textContent.replace(/\s+/g, " ").trim() ?? "";

@@ -10,7 +10,7 @@ import { EMBEDDING_PAGE, Host } from "./host.ts";
 interface Visit {
   name: string;
   path: string;
-  /** In kB of gzip; 1 kB is 1000 bytes. */
+  /** In kB of gzip; 1 kB is 1000 bytes. It is a multiple of 50, and a commit that raises it gives the reason. */
   budget: number;
   use: (page: Page) => Promise<void>;
   /** How many modules it loads, by default one. */
@@ -68,17 +68,17 @@ async function search(page: Page): Promise<void> {
 
 // In Korean, whose catalog is the larger one.
 const VISITS: Visit[] = [
-  { name: "Learn, every figure", path: "learn.html", budget: 1239, use: useFigures },
-  { name: "scenario page", path: "ko/two-crashes.html", budget: 1138, use: useFigures },
-  { name: "figure on another site", path: EMBEDDING_PAGE, budget: 1133, use: useFigures },
-  { name: "playground with its table", path: "index.html?details=1", budget: 1440, use: waitForTable },
-  { name: "a scenario, an answer and a search", path: "index.html?details=1#two-crashes", budget: 2774, use: askAndSearch, moduleCount: 2 },
-  { name: "the playground and a picture of it", path: "index.html?details=1", budget: 2760, use: sharePicture, moduleCount: 2 },
-  { name: "the editor and Share", path: "write.html", budget: 1347, use: share },
+  { name: "Learn, every figure", path: "learn.html", budget: 1250, use: useFigures },
+  { name: "scenario page", path: "ko/two-crashes.html", budget: 1150, use: useFigures },
+  { name: "figure on another site", path: EMBEDDING_PAGE, budget: 1150, use: useFigures },
+  { name: "playground with its table", path: "index.html?details=1", budget: 1450, use: waitForTable },
+  { name: "a scenario, an answer and a search", path: "index.html?details=1#two-crashes", budget: 2800, use: askAndSearch, moduleCount: 2 },
+  { name: "the playground and a picture of it", path: "index.html?details=1", budget: 2800, use: sharePicture, moduleCount: 2 },
+  { name: "the editor and Share", path: "write.html", budget: 1350, use: share },
   // The sandboxed preview can't share the page's module.
-  { name: "a note with a figure", path: "write.html", budget: 2823, use: previewNote, moduleCount: 2 },
+  { name: "a note with a figure", path: "write.html", budget: 2850, use: previewNote, moduleCount: 2 },
   { name: "before.html with a report", path: "before.html", budget: 1400, use: assessExample },
-  { name: "the manual and a search of the site", path: "docs/ko/index.html", budget: 240, use: search, moduleCount: 0 },
+  { name: "the manual and a search of the site", path: "docs/ko/index.html", budget: 250, use: search, moduleCount: 0 },
 ];
 
 const kilobytes = (bytes: number) => `${(bytes / 1000).toFixed(1)} kB`;
