@@ -164,8 +164,9 @@ fn every_pair_of_features_has_the_same_assessment_without_skipping() {
     let has = |index: usize, text: &str| FEATURES[index].iter().any(|(_, own)| own.contains(text));
     let pairs =
         pairs.filter(|[first, second]| !(has(*first, "link.delay.ms") && has(*second, "keys")));
-    let scripts =
-        Vec::from_iter(pairs.flat_map(|pair| (0..seeds).map(move |seed| script(pair, seed))));
+    let scripts = highwater_test_support::sample(
+        pairs.flat_map(|pair| (0..seeds).map(move |seed| script(pair, seed))),
+    );
     let failures: Vec<String> = scripts
         .par_iter()
         .map(|text| (differences(text), text))

@@ -59,9 +59,7 @@ pub fn write(scenarios: &std::path::Path, folder: &std::path::Path) -> Result<()
         |mistake: WordMistake, name: &str| format!("crates/catalog/{}", mistake.located(name));
     let keys = crate::keys(EN).map_err(|mistake| located(mistake, "en.txt"))?;
     if !keys_file(&keys).lines().eq(KEYS.lines()) {
-        return Err(
-            "the keys of the catalogs have changed: run `cargo xtask generate`".into(),
-        );
+        return Err("the keys of the catalogs have changed: run `cargo xtask generate`".into());
     }
     for (language, text) in [("en", EN), ("ko", KO)] {
         let name = format!("{language}.txt");

@@ -40,13 +40,6 @@ fn a_table_refuses_the_flags_that_it_would_ignore() {
 }
 
 #[test]
-fn a_limit_that_ends_a_copy_after_the_last_line_fails_the_run() {
-    for command in ["run", "check"] {
-        assert_exits(&format!("{command} {CUT_SHORT}"), 1, "cut-short.hw:9: the run is too long");
-    }
-}
-
-#[test]
 fn a_check_does_not_pass_if_a_line_could_not_be_played() {
     assert_exits(&format!("check {STUCK} --rf 2"), 1, "stuck.hw:4: no verdict");
     assert_exits("check leader-down --rf 4", 0, "held");
@@ -69,5 +62,20 @@ fn an_answer_about_a_run_that_ended_early_says_so() {
 fn a_comparison_with_a_column_that_can_not_be_played_is_an_error() {
     for output in ["--lang=en", "--json", "--all"] {
         assert_exits(&format!("compare two-crashes rf=2|elr=on {output}"), 2, "elr");
+    }
+}
+
+mod large {
+    use super::*;
+
+    #[test]
+    fn a_limit_that_ends_a_copy_after_the_last_line_fails_the_run() {
+        for command in ["run", "check"] {
+            assert_exits(
+                &format!("{command} {CUT_SHORT}"),
+                1,
+                "cut-short.hw:9: the run is too long",
+            );
+        }
     }
 }

@@ -68,13 +68,7 @@ fn play(cell: &MapCell) {
 fn every_figure_is_played_in_the_engine() {
     let map = default_map();
     assert_eq!(map.len(), 144);
-    map.par_iter().for_each(play);
-}
-
-#[test]
-fn the_whole_map_is_what_the_explorer_finds() {
-    let cells: Vec<MapCell> = MapBounds::DEFAULT.places().into_par_iter().map(compute).collect();
-    assert_eq!(print(&cells), print(&default_map()));
+    highwater_test_support::sample(&map).into_par_iter().for_each(play);
 }
 
 #[test]
@@ -169,4 +163,15 @@ fn the_map_says_what_operators_say() {
     assert_eq!(oldest.fewest(LoseDisksKept), Faults(2));
     let next = cell(Generation::Kip101, no, Acks::All, (3, 2));
     assert_eq!(next.fewest(LoseDisksKept), Faults(3));
+}
+
+mod large {
+    use super::*;
+
+    #[test]
+    fn the_whole_map_is_what_the_explorer_finds() {
+        let cells: Vec<MapCell> =
+            MapBounds::DEFAULT.places().into_par_iter().map(compute).collect();
+        assert_eq!(print(&cells), print(&default_map()));
+    }
 }

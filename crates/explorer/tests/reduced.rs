@@ -65,7 +65,7 @@ fn finish(mut search: KafkaSearch) -> (SearchAnswer, Progress) {
 
 #[test]
 fn the_reduced_search_has_the_answer_of_the_unreduced_search() {
-    let (seeds, states) = (300, 40_000);
+    let (seeds, states) = (highwater_test_support::seeds(300) as u64, 40_000);
     let (mut violated, mut exhausted, mut smaller) = (0, 0, 0);
     for seed in 0..seeds {
         let mut random = Random(fastrand::Rng::with_seed(seed));
@@ -119,7 +119,7 @@ fn actions(kafka: &Kafka, budget: &Budget, world: &World) -> [Vec<Step>; 2] {
 /// Random walks reach states with five replicas and many faults, where no unreduced search finishes.
 #[test]
 fn a_state_and_its_reduced_form_have_the_same_successors() {
-    let seeds = 4_000;
+    let seeds = highwater_test_support::seeds(4_000) as u64;
     let mut compared = 0;
     for seed in 0..seeds {
         let mut random = Random(fastrand::Rng::with_seed(seed));

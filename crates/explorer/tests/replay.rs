@@ -76,12 +76,6 @@ fn counterexamples_without_lost_power_happen_in_the_engine() {
     check_all(2, 2, faults(2).with(Disturbance::POWER_CUT, 0).with(Disturbance::CRASH, 0), 14);
 }
 
-#[test]
-fn counterexamples_with_three_replicas_happen_in_the_engine() {
-    check_all(3, 2, faults(3), 33);
-    check_all(3, 1, faults(3).with(Disturbance::POWER_CUT, 0), 29);
-}
-
 /// Broker 1's last fetch returns a record and also completes the reassignment, which makes it the leader.
 #[test]
 fn a_fetch_that_completes_a_reassignment_has_the_same_effect_in_the_engine() {
@@ -228,4 +222,14 @@ fn play_random_schedules(operator: Operator) {
         "{undecided} schedules ended at the explorer's assumption"
     );
     assert!(walks as usize * 6 * 6 < taken, "only {taken} steps were taken");
+}
+
+mod large {
+    use super::*;
+
+    #[test]
+    fn counterexamples_with_three_replicas_happen_in_the_engine() {
+        check_all(3, 2, faults(3), 33);
+        check_all(3, 1, faults(3).with(Disturbance::POWER_CUT, 0), 29);
+    }
 }

@@ -71,7 +71,8 @@ fn a_picture_keeps_to_its_room_and_has_a_place_for_every_broker() {
                 let outside: Vec<_> = places.iter().filter(|place| !is_inside(place)).collect();
                 assert!(outside.is_empty(), "{slug}, scene {scene}, {room:?}: {outside:?}");
                 for broker in &view.brokers {
-                    assert!(svg.contains(&format!("브로커 {}", broker.id)), "{slug}");
+                    let id = figure.model().node_id(highwater_protocol::BrokerId(broker.id));
+                    assert!(svg.contains(&format!("브로커 {id}")), "{slug}");
                 }
             }
         }

@@ -12,14 +12,15 @@ use highwater_random_tests::{Faults, Property, Simulation, find_historical_bug};
 use highwater_scenario::Settings;
 use highwater_scenario::model::Scenario;
 use highwater_scenario::{Held, ScriptEnd, Timeline};
-use highwater_test_support::{runs_all, sample};
+use highwater_test_support::runs_all;
 use rayon::prelude::*;
 
 #[test]
 fn fixed_seeds_pass_and_reach_every_command_and_event() {
     let missing_in = |seeds: Range<u64>| {
         let mut simulation = Simulation::default();
-        for seed in sample(seeds) {
+        // The kind of a run follows from its seed's remainders, so a sample has consecutive seeds.
+        for seed in seeds.take(highwater_test_support::seeds(600)) {
             if let Err(found) = simulation.run(seed) {
                 panic!("seed {seed} failed:\n{}", simulation.shrink(found));
             }
@@ -33,7 +34,7 @@ fn fixed_seeds_pass_and_reach_every_command_and_event() {
             simulation.run_text(rare).unwrap_or_else(|found| panic!("{found}"));
         }
         let losses = &simulation.coverage.losses;
-        assert!(losses.percent_of_acks_all() >= 75, "{losses}");
+        assert!(!runs_all() || losses.percent_of_acks_all() >= 75, "{losses}");
         BTreeSet::from_iter(simulation.coverage.missing())
     };
     let missing = [0..600, 600..1_200].into_par_iter().map(missing_in).reduce_with(|a, b| &a & &b);
@@ -136,12 +137,6 @@ fn kafka_0_11_diverges_and_loses_an_acknowledged_record_that_kip_279_keeps() {
 }
 
 #[test]
-fn kafka_2_0_still_diverges() {
-    let text = find(Generation::Kip279, Property::NoDivergence, Faults::Failovers);
-    assert!(play(&text).outcome().diverged, "{text}");
-}
-
-#[test]
 fn what_was_found_stays_fixed() {
     let folder = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/regressions");
     let files: Vec<_> = fs::read_dir(folder).expect(folder).flatten().collect();
@@ -153,4 +148,14 @@ fn what_was_found_stays_fixed() {
         }
         assert!(outcomes(&play(&text)).iter().all(|held| *held == Held::Yes), "{text}");
     });
+}
+
+mod large {
+    use super::*;
+
+    #[test]
+    fn kafka_2_0_still_diverges() {
+        let text = find(Generation::Kip279, Property::NoDivergence, Faults::Failovers);
+        assert!(play(&text).outcome().diverged, "{text}");
+    }
 }

@@ -16,6 +16,12 @@ pub fn sample<T>(cases: impl IntoIterator<Item = T>) -> Vec<T> {
     cases.into_iter().step_by(if runs_all() { 1 } else { STRIDE }).collect()
 }
 
+/// How many seeds a test tries, given their number in the whole suite.
+#[must_use]
+pub fn seeds(for_all: usize) -> usize {
+    if runs_all() { for_all } else { for_all.div_ceil(STRIDE) }
+}
+
 /// A lower bound on what a loop over a [`sample`] counts, given the bound for all cases. A sample can have less than its share.
 #[must_use]
 pub fn at_least(for_all: usize) -> usize {

@@ -75,7 +75,8 @@ fn run(args: &Args) -> Result<()> {
 
 /// The keys come first, because the other programs don't compile with outdated ones.
 fn generate(places: &Places) -> Result<()> {
-    let programs = [["--package", "highwater-catalog"], ["--example", "settings"], ["--example", "digests"]];
+    let programs =
+        [["--package", "highwater-catalog"], ["--example", "settings"], ["--example", "digests"]];
     let installed = child::Programs::new(places)?;
     programs.iter().try_for_each(|it| child::run(installed.command("cargo").arg("run").args(it)))
 }

@@ -40,7 +40,11 @@ pub(crate) fn run(places: &Places, args: &Args) -> Result<()> {
         let started = progress::step(title);
         let result = match suite {
             Suite::Native => {
-                child::run(cargo_test(&ready.programs, args).arg("--").args(&args.words))
+                let is_short = !args.all && args.words.is_empty();
+                let skipped: &[&str] = if is_short { &["--skip", "::large::"] } else { &[] };
+                child::run(
+                    cargo_test(&ready.programs, args).arg("--").args(skipped).args(&args.words),
+                )
             }
             Suite::Unit => node_tests(places, &ready, "unit", args),
             Suite::EndToEnd if args.no_build => node_tests(places, &ready, "browser", args),

@@ -16,6 +16,8 @@ async function start(): Promise<void> {
     document.getElementById("example")?.addEventListener("click", () => (wantsExample = true));
   });
   const [catalog] = await Promise.all([fetchClusterCatalog(lang, location.href), init({ module_or_path: `cluster_bg.wasm?${BUILD_ID}` }), parsed]);
+  // A press that begins on the static form would be lost if it ended on the new one.
+  while (document.querySelector("#example:active")) await new Promise(requestAnimationFrame);
   const focused = document.activeElement?.id;
   installCatalog(lang, catalog);
   mount(lang, document.querySelector("textarea")?.value ?? "", wantsExample);

@@ -129,7 +129,11 @@ async function startFirefox(home, cleanups) {
     errors,
     open: (url) => page.goto(url, { timeout: TIMEOUT_MS }),
     evaluate: (expression) => page.evaluate(expression),
-    click: async (expression) => (await page.evaluateHandle(expression)).click(),
+    // A handle would fail if the page replaced the element before the click.
+    async click(expression) {
+      const { x, y, width, height } = await page.evaluate(`((it) => (it.scrollIntoView({ block: "center" }), it.getBoundingClientRect().toJSON()))(${expression})`);
+      await page.mouse.click(x + width / 2, y + height / 2);
+    },
     press: (key) => page.keyboard.press(key),
     screenshot: () => page.screenshot({ encoding: "base64" }),
   };

@@ -141,22 +141,6 @@ fn changes() {
 }
 
 #[test]
-fn other_files_are_named() {
-    for (name, kind) in [("compose.yaml", "docker-compose"), ("checkpoint.txt", "checkpoint")] {
-        let message = analysis(&case(name), json!({})).err().unwrap().say(Lang::En);
-        assert!(message.contains(kind) && message.contains("kafka-topics.sh"), "{message}");
-    }
-    for (damaged, kind) in [
-        ("0\n3\n0 0", "checkpoint"),
-        ("services:\n  a: [", "docker-compose"),
-        ("GROUP TOPIC CURRENT-OFFSET", "consumer-groups"),
-    ] {
-        let message = analysis(damaged, json!({})).err().unwrap().say(Lang::En);
-        assert!(message.contains(kind), "{message}");
-    }
-}
-
-#[test]
 fn every_file_passes_the_fuzz_checks() {
     let entries = Vec::from_iter(std::fs::read_dir(format!("{FOLDER}/cases")).unwrap());
     assert!(entries.len() >= 79);

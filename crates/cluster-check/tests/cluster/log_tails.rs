@@ -124,7 +124,9 @@ fn a_tail_can_begin_on_any_byte() {
             let log = log(prefix, time, message);
             let end = log.trim_end().rfind('\n').unwrap();
             let starts = (1..end).step_by(if prefix.is_empty() { 1 } else { 3 });
-            let failing = starts.filter(|start| !restart(&snapshot, &log[*start..]).passes);
+            let failing = highwater_test_support::sample(starts)
+                .into_iter()
+                .filter(|start| !restart(&snapshot, &log[*start..]).passes);
             let first_lines =
                 Vec::from_iter(failing.filter_map(|start| log[start..].lines().next()));
             assert!(first_lines.is_empty(), "{first_lines:#?}");

@@ -284,16 +284,6 @@ fn one_servers_file_is_not_taken_for_the_whole_cluster() {
 }
 
 #[test]
-fn a_flood_of_other_text_is_refused_or_leaves_a_gap() {
-    let healthy = topic("orders", 2, &["1,2,3/1,2,3"]);
-    let lines = healthy.clone() + &"a\n".repeat(1_000_001);
-    let error = super::analysis(&lines, json!({})).err().unwrap().say(highwater_messages::Lang::En);
-    assert!(error.starts_with("line 1000003: more than 1,000,000 lines"), "{error}");
-    let words = healthy + &"a ".repeat(17 << 20);
-    assert!(!super::report(&words, json!({"restart": 1})).passes);
-}
-
-#[test]
 fn a_command_or_a_remark_can_show_that_something_is_missing() {
     for (line, passes) in [
         ("$ kafka-topics.sh --bootstrap-server a:9092 --describe | head -3", false),
@@ -344,5 +334,20 @@ fn a_list_without_its_command_that_lacks_a_broker_prevents_an_all_clear() {
     assert!(doubtful.headline.contains(expected), "{}", doubtful.headline);
     for list in ["[1, 2, 3]", "[3,2,1,7]", "[7]", "[]"] {
         assert!(report(list).passes, "{list}");
+    }
+}
+
+mod large {
+    use super::*;
+
+    #[test]
+    fn a_flood_of_other_text_is_refused_or_leaves_a_gap() {
+        let healthy = topic("orders", 2, &["1,2,3/1,2,3"]);
+        let lines = healthy.clone() + &"a\n".repeat(1_000_001);
+        let error =
+            super::analysis(&lines, json!({})).err().unwrap().say(highwater_messages::Lang::En);
+        assert!(error.starts_with("line 1000003: more than 1,000,000 lines"), "{error}");
+        let words = healthy + &"a ".repeat(17 << 20);
+        assert!(!super::report(&words, json!({"restart": 1})).passes);
     }
 }

@@ -190,17 +190,6 @@ fn the_isr_of_a_partition_that_is_not_described_counts_too() {
 }
 
 #[test]
-fn a_fault_is_not_missed_in_a_large_log() {
-    let routine = "[2026-12-28 10:00:00,000] INFO [LocalLog partition=orders-0, dir=/data] Rolled new log segment at offset 100 in 1 ms. (kafka.log.LocalLog)\n".repeat(32_000);
-    let shrink = "[2026-12-28 10:30:01,000] INFO [Partition orders-0 broker=1] Shrinking ISR from 1,2,3 to 1,2.\n";
-    let (healthy, log) = (file("healthy.txt"), format!("{routine}{shrink}"));
-    assert!(restart(&healthy, &routine).passes);
-    assert!(restart(&healthy, &log).headline.contains("(server.log, line 32001)"));
-    assert_answer(&log, json!({}), None, "shrinks the ISR from 1,2,3 to 1,2|: 0 of 32,001");
-    assert_answer(&(healthy + &log), json!({"restart": 1}), Some(false), "(line 32009)");
-}
-
-#[test]
 fn brokers_that_a_snapshot_did_not_reach_must_have_gone_on_fetching() {
     let stored = file("two-killed.json");
     let with = |ids: &[u32]| {
@@ -281,5 +270,20 @@ fn each_doubt_about_a_line_names_the_line_without_repeating_it() {
                 && !said.contains(message),
             "{said}"
         );
+    }
+}
+
+mod large {
+    use super::*;
+
+    #[test]
+    fn a_fault_is_not_missed_in_a_large_log() {
+        let routine = "[2026-12-28 10:00:00,000] INFO [LocalLog partition=orders-0, dir=/data] Rolled new log segment at offset 100 in 1 ms. (kafka.log.LocalLog)\n".repeat(32_000);
+        let shrink = "[2026-12-28 10:30:01,000] INFO [Partition orders-0 broker=1] Shrinking ISR from 1,2,3 to 1,2.\n";
+        let (healthy, log) = (file("healthy.txt"), format!("{routine}{shrink}"));
+        assert!(restart(&healthy, &routine).passes);
+        assert!(restart(&healthy, &log).headline.contains("(server.log, line 32001)"));
+        assert_answer(&log, json!({}), None, "shrinks the ISR from 1,2,3 to 1,2|: 0 of 32,001");
+        assert_answer(&(healthy + &log), json!({"restart": 1}), Some(false), "(line 32009)");
     }
 }

@@ -49,7 +49,9 @@ wait 10s
 fn no_word_of_kraft_is_said_in_a_release_with_zookeeper() {
     let (mut found, mut seen) = (BTreeSet::new(), HashSet::new());
     for generation in Generation::ALL.into_iter().filter(|found| found.uses_zookeeper()) {
-        let library = library::slugs().map(|slug| run(slug, generation));
+        let library = highwater_test_support::sample(library::slugs())
+            .into_iter()
+            .map(|slug| run(slug, generation));
         let quick = QUICK.replace("GENERATION", generation.name());
         for timeline in library.chain([written(&quick)]) {
             let source = as_scenario(&timeline).map(|scenario| scenario.to_string());

@@ -142,14 +142,16 @@ fn a_link_that_counts_steps_opens_at_their_time_and_skips_like_any_run() {
         Timeline::run(Rc::clone(&scenario), settings).expect("it starts")
     };
     let (basic, full) = (run(FastForward::Basic), run(FastForward::Full));
-    assert_ne!(basic.time_at(500), full.time_at(500));
-    for (address, counted) in
-        [("own-text?at=500", &basic), ("own-text?fast.forward=full&at=500", &full)]
-    {
-        let mut link = Link::read(address);
+    let steps = full.len() - 1;
+    assert_ne!(basic.time_at(steps), full.time_at(steps));
+    for (address, counted) in [("own-text?", &basic), ("own-text?fast.forward=full&", &full)] {
+        let mut link = Link::read(&format!("{address}at={steps}"));
         let (opened, position) = link.play(Rc::clone(&scenario)).expect("it starts");
-        assert_eq!(link.at.and_then(|at| at.time()), Some(counted.time_at(500)));
-        assert_eq!(opened.time_at(position), full.time_at(full.position_at(counted.time_at(500))));
+        assert_eq!(link.at.and_then(|at| at.time()), Some(counted.time_at(steps)));
+        assert_eq!(
+            opened.time_at(position),
+            full.time_at(full.position_at(counted.time_at(steps)))
+        );
         assert_eq!(
             (opened.fingerprint(), opened.settings()),
             (full.fingerprint(), &Settings::NONE)
