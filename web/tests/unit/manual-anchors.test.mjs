@@ -9,10 +9,10 @@ import { register } from "tsx/esm/api";
 import { atLeast } from "../support/found.mjs";
 import { pagesIn, read } from "../support/manual.mjs";
 import { missing, released } from "../support/released.mjs";
-import { MOVED_PAGES } from "../../tooling/build/moved-pages.ts";
 
 register();
 const { parse, render } = await import("../../tooling/build/markdown.ts");
+const { MOVED_PAGES } = await import("../../tooling/build/moved-pages.ts");
 
 const PAGES = [...pagesIn("docs"), ...pagesIn("docs/ko"), "README.md", "README.ko.md", "ARCHITECTURE.md", "CHANGELOG.md", "CONTRIBUTING.md"];
 const RELEASED = atLeast(30, released("calls", "anchors.txt").split("\n").map((line) => line.replace(/[^/ ]+(?=\.md)/, (name) => MOVED_PAGES[name] ?? name).split(" ")));

@@ -344,10 +344,12 @@ mod large {
     fn a_flood_of_other_text_is_refused_or_leaves_a_gap() {
         let healthy = topic("orders", 2, &["1,2,3/1,2,3"]);
         let lines = healthy.clone() + &"a\n".repeat(1_000_001);
-        let error =
-            super::analysis(&lines, json!({})).err().unwrap().say(highwater_messages::Lang::En);
+        let error = crate::cluster::analysis(&lines, json!({}))
+            .err()
+            .unwrap()
+            .say(highwater_messages::Lang::En);
         assert!(error.starts_with("line 1000003: more than 1,000,000 lines"), "{error}");
         let words = healthy + &"a ".repeat(17 << 20);
-        assert!(!super::report(&words, json!({"restart": 1})).passes);
+        assert!(!crate::cluster::report(&words, json!({"restart": 1})).passes);
     }
 }
