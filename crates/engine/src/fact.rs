@@ -1,6 +1,6 @@
 //! Everything that can be said to have happened, and what is to be known of it.
 //!
-//! A [`Fact`] has one place: its row in the file of its family. The row says what it means, what it
+//! A [`Fact`] has one place: its row in the file of its subject. The row says what it means, what it
 //! carries, its name for machines, its category, how much it weighs, which rule of Kafka decided it and what explains
 //! it. To add a fact, write a row; the compiler asks for every part, and then for the sentence in
 //! `highwater-messages`. Rows carry no text for a reader, and looking back never changes a run.
@@ -17,7 +17,7 @@
 //! Fields are at hand in `category`, `weight`, `rule` and `because`, as references. A field of a new type implements
 //! `Field`, beside the row or in `value.rs`.
 //!
-//! Each family hands its rows on to the next one, and the last hands them all to `facts!` below, which makes
+//! Each subject hands its rows on to the next one, and the last hands them all to `facts!` below, which makes
 //! one enum of them. Names in a row are therefore those that this file knows.
 
 #[macro_use]

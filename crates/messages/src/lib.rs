@@ -11,10 +11,10 @@
 //! To add a sentence:
 //!
 //! 1. Write its entry in `crates/catalog/en.txt`, with the names of its values, and at the same place in
-//!    `crates/catalog/ko.txt`; the top of these files says how.
+//!    `crates/catalog/ko.txt`; the top of these files says how. Then run `cargo xtask generate`.
 //! 2. A key with a prefix from `build.rs` is a function already: `DecisionUnknown` is `decisions::unknown`. Otherwise use `sentence!(lang, Key { value, other: expression })`, or `text!` where there
-//!    is no why. A text that names a broker takes a `Locale` in place of `lang`. A label gets a row in `label/` instead.
-//! 3. Show it in `tests/texts`, and read what `UPDATE_EXPECT=1 cargo test -p highwater-messages` makes of it.
+//!    is no explanation. A text that names a broker takes a `Locale` in place of `lang`. A label gets a row in `label/` instead.
+//! 3. Show it in `tests/texts`, and read what `UPDATE_EXPECT=1 cargo test --test messages` makes of it.
 //!
 //! A name that a key doesn't have ends the build: in a file of words with its line, in the code at its
 //! place. So does an entry that is missing in a language. The compiler warns of a key that nobody says.

@@ -156,7 +156,7 @@ fn number(lang: Lang, root: &str, figure: &CardFigure) -> String {
     )
 }
 
-/// A text as `web/elements/figure/page.js` reads it behind the `#`. Letters of any language may stand there as they are.
+/// A text as `web/elements/figure/page.ts` reads it behind the `#`. Letters of any language may stand there as they are.
 fn in_address(text: &str) -> String {
     let mut out = String::with_capacity(text.len() + text.len() / 8);
     for c in text.trim_end().chars() {

@@ -3,7 +3,7 @@
 use highwater_messages::Lang;
 use serde_json::{Value, json};
 
-use super::{FOLDER, analysis, played, read, report};
+use super::{FOLDER, played, read, report};
 
 fn case(name: &str) -> String {
     read(&format!("cases/{name}"))

@@ -80,7 +80,7 @@ fn add_topic(topic: &TopicDraft, draft: &Draft<'_>, names: &mut Names) -> Parsed
     Ok(())
 }
 
-/// Checks a topic's settings against the cluster, and notes those that the deployment holds.
+/// Checks a topic's settings against the cluster, and notes those that the cluster's configuration holds.
 pub(super) fn configure(topic: &TopicDraft, names: &mut Names) -> Parsed<TopicSetup> {
     let setup = &topic.setup;
     if let Some(kafka) = names.config.named_release()

@@ -218,7 +218,7 @@ impl<'t> Draft<'t> {
         Ok(())
     }
 
-    /// Puts the settings of brokers and of the producer from the `set` lines into a deployment, and reports those that its version lacks.
+    /// Puts the settings of brokers and of the producer from the `set` lines into the cluster's configuration, and reports those that its version lacks.
     pub(crate) fn configure(
         &self,
         config: &mut ClusterConfig,

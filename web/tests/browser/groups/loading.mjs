@@ -3,7 +3,7 @@
 import "../boot.test.mjs";
 import "../branches.test.mjs";
 import "../budget.test.mjs";
-import "../compat.test.mjs";
+import "../stored-data.test.mjs";
 import "../library.test.mjs";
 import "../loading.test.mjs";
 import "../policy.test.mjs";
