@@ -2,8 +2,12 @@
 
 use std::rc::Rc;
 
+use highwater_engine::Stop;
+use highwater_engine::command::PairCommand;
+use highwater_engine::mirror::Site;
 use highwater_messages::Lang::En;
 use highwater_messages::Locale;
+use highwater_playground::intent::Intent;
 use highwater_scenario::Settings;
 use highwater_scenario::failures::Failure;
 use highwater_scenario::model::Scenario;
@@ -11,6 +15,7 @@ use highwater_scenario::own_cluster::ClusterChange;
 use highwater_storyboard::label::Severity;
 use highwater_storyboard::result::RunResult;
 
+use crate::intents::{open, pictures, result};
 use crate::result::{compare, play, said};
 
 const MIRROR: ClusterChange = ClusterChange::Mirror(true);
@@ -63,4 +68,22 @@ fn a_failover_is_explained_by_what_had_been_mirrored() {
         #N counted as written before MirrorMaker had copied it, and the target had no offset for the group.
         With offset sync off, the target had no offset for the group, so auto.offset.reset chose where it resumed; with offset sync on, the group resumed at the last offset that MirrorMaker had synced.
         No single decision explains this result. With mirror delay 750 ms: the target lacks 1 record that the source acknowledged. #N counted as written before MirrorMaker had copied it, and the target had no offset for the group. With mirror delay 0 ms: 3 records are never processed. The target had no offset for the group, so auto.offset.reset chose where it resumed."#]].assert_eq(&causes.join("\n"));
+}
+
+#[test]
+fn a_source_that_returns_fills_the_gap_in_the_target() {
+    let mut store = open("", [Intent::ChangeCluster(MIRROR), Intent::SelectCluster(Site::Target)]);
+    let picture = pictures(&store).concat();
+    assert!(picture.contains("MirrorMaker · running"), "{picture}");
+    assert!(picture.contains(", not committed"), "{picture}");
+    for command in [PairCommand::StopCluster(Site::Source, Stop::Crash), PairCommand::FailOver] {
+        store.apply(Intent::ActOnPair(command));
+    }
+    store.apply(Intent::ToResult);
+    assert!(result(&store).contains("the target lacks"), "{}", result(&store));
+    store.apply(Intent::ActOnPair(PairCommand::StartCluster(Site::Source)));
+    store.apply(Intent::ToResult);
+    assert!(!result(&store).contains("the target lacks"), "{}", result(&store));
+    let picture = pictures(&store).concat();
+    assert!(picture.contains("running · 0 behind"), "{picture}");
 }

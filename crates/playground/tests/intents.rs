@@ -13,7 +13,7 @@ use highwater_protocol::produce::Acks;
 use highwater_protocol::{BrokerId, KafkaVersion};
 use highwater_scenario::link::Link;
 use highwater_scenario::own_cluster::ClusterChange;
-use highwater_scenario::{Settings, library};
+use highwater_scenario::{Completion, Settings, library};
 
 const HEALTHY: &str = "playground?kafka=4.4";
 
@@ -269,4 +269,31 @@ fn a_failure_keeps_its_moments_when_its_text_is_edited() {
     assert_ne!(text, edited);
     let link = Link { text: Some(edited.into()), ..Link::read("own-text?kafka=4.4&acks=1") };
     assert_eq!(open(&link.write(), []).moments().unwrap().list.len(), 4);
+}
+
+#[test]
+fn two_crashes_plays_to_its_outcome_under_each_setting() {
+    // Before KIP-101 a follower truncates to its high watermark, whatever these settings are.
+    let lost = ["1 acknowledged record is lost", "1 acknowledged record is still lost"];
+    for (setting, name, outcomes) in [
+        // With two replicas there is no third one to cut off.
+        ("rf=2", "replication.factor=2", &["which faults happen"][..]),
+        ("rf=5", "replication.factor=5", &lost),
+        ("min=1", "min.insync.replicas=1", &lost),
+        ("min=3", "min.insync.replicas=3", &lost),
+    ] {
+        let store = open("two-crashes", [set(setting), Intent::SliderReleased, Intent::ToEnd]);
+        let headline = store.change().unwrap().headline(En);
+        let has_outcome = outcomes.iter().any(|outcome| headline.contains(outcome));
+        assert!(headline.contains(name) && has_outcome, "{headline}");
+        assert_eq!(store.timeline().completion(), Completion::Complete, "{setting}");
+    }
+}
+
+#[test]
+fn unclean_election_loses_records_with_zookeeper_and_is_ignored_by_kraft_3_6() {
+    let mut store = open("stale-replica-returns?kafka=3.6&metadata=zookeeper&unclean=on", []);
+    assert!(store.timeline().outcome().lost > 0);
+    store.apply(Intent::SetKafka(KafkaVersion::by_name("3.6").unwrap()));
+    assert_eq!(store.timeline().outcome().lost, 0);
 }

@@ -296,3 +296,15 @@ fn unlimited_retention_does_not_interrupt_the_skips_of_a_rebuild() {
     let link = Link { text: Some(text.into()), at: None, ..store.link() };
     assert_eq!(store.timeline().len(), open(&link.write(), []).timeline().len());
 }
+
+#[test]
+fn two_runs_of_different_lengths_survive_undo() {
+    let load = Intent::ChangeCluster(MEDIUM);
+    let mut store = open("", [Intent::Failure("disk-dies"), load, set("rf=2")]);
+    let shown = |store: &Store| (pictures(store), result(store), store.copies_result());
+    let before = shown(&store);
+    assert!(before.0.len() == 2 && before.2.is_some(), "{before:?}");
+    store.apply(Intent::Failure("crash-before-copy"));
+    store.apply(Intent::Undo);
+    assert_eq!(shown(&store), before);
+}

@@ -20,6 +20,7 @@ mod packets;
 mod prevention;
 mod result;
 mod scripts;
+mod sequences;
 mod status;
 mod stress;
 mod tradeoffs;

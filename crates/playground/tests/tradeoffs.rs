@@ -204,6 +204,7 @@ fn the_line_below_a_control_follows_its_value() {
     // Kafka caps the minimum at the replication factor since 3.7.
     assert!(costs("min=4&gen=kip320").min_isr.contains("every write fails"));
     assert_eq!(costs("min=4").min_isr, costs("min=3").min_isr);
+    assert_eq!(costs("unclean=on&kafka=3.6").unclean, "Ignored by KRaft before 3.9");
 }
 
 #[test]
