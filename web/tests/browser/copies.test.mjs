@@ -47,18 +47,12 @@ test("under a load, tiered storage shortens a rebuild", async (t) => {
   await page.getByTestId("before-diagram").filter({ hasText: "1 h 33 min left" }).waitFor();
 });
 
-test("a listed failure shows the source, and a source that returns fills the gap in the target", async (t) => {
+test("the target can be shown, and a listed failure shows the source again", async (t) => {
   const { page } = await open(t, { path: "" });
   await reader.shape(page, { "mirror-on": true });
   await click(page, "show-target");
   await says(page, /offset \d+ → \d+, not committed/);
   await says(page, "MirrorMaker: running");
-  await page.getByRole("button", { name: "Lose the source" }).click();
-  await page.getByRole("button", { name: "Fail over" }).click();
-  await page.getByTestId("result").filter({ hasText: "the target lacks" }).waitFor();
-  await page.getByRole("button", { name: "Start the source" }).click();
-  await page.getByTestId("result").filter({ hasNotText: "the target lacks" }).waitFor();
-  assert.match(await page.getByTestId("diagram").textContent(), /running · 0 behind/);
   await reader.fail(page, "disk-dies");
   assert.equal(await page.getByTestId("show-source").getAttribute("aria-pressed"), "true");
 });

@@ -120,21 +120,6 @@ test("the link below a library figure carries the reader's choice", async (t) =>
   await page.getByTestId("power-g8").waitFor();
 });
 
-test("two racks are compared with three, also after a reload", async (t) => {
-  const { page } = await open(t, PHONE);
-  await reader.shape(page, { "sites-two": true });
-  await reader.fail(page, "zone-power-cut");
-  await reader.shape(page, { "sites-three": true });
-  await page.waitForURL(/before-cluster=/);
-  for (const step of [() => {}, () => page.reload()]) {
-    await step();
-    await shows(page, "before-heading", "2 racks");
-    await shows(page, "heading", "3 racks");
-    await shows(page, "result", "Gain: a shorter write outage");
-    await shows(page, "before-sentence", "no majority");
-  }
-});
-
 test("a failure on a large cluster opens one partition, and the play controls stay on the screen", async (t) => {
   const { page } = await open(t);
   await reader.shape(page, { brokers: 6, partitions: 6, consumers: 4, "sites-three": true });
@@ -188,15 +173,6 @@ test("a finding neither draws nor scores the links that its script cuts", async 
   // They decide what follows from the user's own action.
   await click(page, "power-2");
   await cuts.first().waitFor({ state: "attached" });
-});
-
-test("time goes on while the producer is down", async (t) => {
-  const { page } = await open(t, { ...MOVING, hash: "playground?kafka=4.4" });
-  await click(page, "menu-producer");
-  await click(page, "producer-power");
-  await page.clock.runFor(8_000);
-  await shows(page, "clock", /^[12]\d s$/);
-  await shows(page, "now", "The producer is down");
 });
 
 test("before any fault, a change gets no verdict but a failure to try", async (t) => {

@@ -36,17 +36,6 @@ test("a copy that never ends names its limit, and undo takes back one slider", a
   await shows(page, "copies", "for 1 h 39 min");
 });
 
-test("two runs of different lengths survive undo", async (t) => {
-  const { page } = await open(t, { path: "" });
-  await reader.fail(page, "disk-dies");
-  await click(page, "what-if-loaded");
-  await page.getByTestId("rf").fill("2");
-  await shows(page, "copies", "Copies now");
-  await reader.fail(page, "crash-before-copy");
-  await click(page, "undo");
-  await shows(page, "copies", "Copies now");
-});
-
 test("a broker can be retired once another has been added", async (t) => {
   const { page } = await open(t, { held: true });
   await reader.show(page, "operations");

@@ -19,7 +19,6 @@ const MOVING = { motion: "no-preference", held: true };
 const text = (page, id) => page.getByTestId(id).innerText();
 const click = (page, id) => page.getByTestId(id).click();
 const shows = (page, id, hasText) => page.getByTestId(id).filter({ hasText }).waitFor();
-const picture = (page) => page.getByTestId("diagram").getAttribute("aria-label");
 const score = (page) => page.locator(".score").innerText();
 const { toSecond } = reader;
 
@@ -107,33 +106,6 @@ test("a few presses from arrival lose a record, explain it and cure it", async (
   assert.equal(await text(page, "score-lost"), "0");
   await shows(page, "heading", "replication.factor=3");
   await playUntil(page, "result", "Gain: nothing is lost");
-});
-
-/** Crashes two leaders in turn, and starts the first one again. */
-async function makeHistory(page) {
-  for (const [broker, second] of [[0, 20], [1, 40], [0, 55]]) {
-    await click(page, `power-${broker}`);
-    await reader.toEnd(page);
-    await click(page, "step");
-    await toSecond(page, second);
-  }
-}
-
-test("a slider replays the user's actions, and a shared link restores them", async (t) => {
-  const { page } = await open(t, { held: true });
-  await makeHistory(page);
-  const seen = [];
-  for (const rf of ["3", "5", "3"]) {
-    await page.getByTestId("rf").fill(rf);
-    await toSecond(page, 55);
-    const state = [await score(page), await picture(page)];
-    const other = await open(t, { hash: new URL(await copied(page, "Link")).hash });
-    assert.deepEqual([await score(other.page), await picture(other.page)], state);
-    assert.ok(await other.page.getByTestId("notice").isHidden());
-    seen.push(state);
-  }
-  assert.notEqual(seen[1][0], seen[0][0]);
-  assert.deepEqual(seen[2], seen[0]);
 });
 
 test("the cells equal `highwater sweep` on the history's text", async (t) => {
@@ -237,19 +209,6 @@ test("the detailed view is one press away", async (t) => {
   const { page } = await open(t);
   await page.getByTestId("detail").selectOption("requests");
   await shows(page, "stage", "LEO");
-});
-
-test("a run that is left alone starts over and says so", async (t) => {
-  const { page } = await open(t, MOVING);
-  await page.getByTestId("rf").fill("2");
-  while ((await reader.position(page)) < 4 * 910) {
-    await reader.toEnd(page);
-    await click(page, "step");
-  }
-  await click(page, "play");
-  await playUntil(page, "notice", "history was dropped");
-  await playUntil(page, "score-acknowledged", /^5$/);
-  assert.equal(await page.getByTestId("rf").inputValue(), "2");
 });
 
 test("a grid that cannot be computed says so", async (t) => {

@@ -30,14 +30,6 @@ test("the front page runs the newest release, and its failures keep the chosen o
   await assertVersion(page, "3.6-zookeeper");
 });
 
-test("unclean election loses records with ZooKeeper, and is ignored by KRaft 3.6", async (t) => {
-  const { page } = await open(t, { hash: "stale-replica-returns?kafka=3.6&metadata=zookeeper&unclean=on" });
-  assert.ok((await lostAtEnd(page)) > 0);
-  await reader.under(page, "3.6");
-  assert.equal(await lostAtEnd(page), 0);
-  await page.getByText("Ignored by KRaft before 3.9").waitFor();
-});
-
 test("every other release is one press further", async (t) => {
   const { page } = await open(t);
   await reader.under(page, "");

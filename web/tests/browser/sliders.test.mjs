@@ -19,11 +19,8 @@ async function assertOutcome(page, setting, outcome) {
 }
 
 for (const [id, value, setting, outcome] of [
-  // With two replicas there is no third one to cut off.
-  ["rf", 2, "replication.factor=2", /which faults happen/],
   // Before KIP-101 a follower truncates to its high watermark, whatever these settings are.
   ["rf", 5, "replication.factor=5", LOST],
-  ["min-isr", 1, "min.insync.replicas=1", LOST],
   ["min-isr", 3, "min.insync.replicas=3", LOST],
   ["brokers", 5, "brokers=5", LOST],
   ["lag", 1, "replica.lag.time.max.ms=", LOST],

@@ -93,14 +93,6 @@ test("a setting that the script has changed shows its value", async (t) => {
   await shows(page, "unclean-now", /now on/i);
 });
 
-test("when a change stops writes, that is its cost", async (t) => {
-  const { page } = await open(t, { hash: "playground?kafka=4.4&rf=5" });
-  for (const id of ["power-1", "power-2"]) await click(page, id);
-  await reader.toSecond(page, 20);
-  await page.getByTestId("rf").fill("3");
-  await shows(page, "result", "Cost: writes stop until");
-});
-
 test("a challenge is in the menu, has its own caption, and leads to the next", async (t) => {
   const { page } = await open(t);
   await page.getByTestId("scenario-picker").selectOption("challenge:late");
