@@ -69,17 +69,17 @@ test("another language keeps time, branch, settings and answer", async (t) => {
   assert.deepEqual(await facts(), before);
 });
 
-test("the link of a run with a hundred actions is short and leads to the same run", async (t) => {
+// crates/playground/tests/sequences.rs checks the length of a link with a hundred actions.
+test("the address has the actions that keys have taken, and leads to the same run", async (t) => {
   const { page } = await open(t, { lang: "en", hash: "kip101-loss?gen=kip320" });
   await page.getByTestId("menu-0").focus();
-  for (let count = 0; count < 100; count += 1) {
+  for (let count = 0; count < 8; count += 1) {
     await page.keyboard.press(["p", "k", "p", "s"][count % 4]);
   }
   await page.keyboard.press("Home");
   const actions = () => (/[?&]do=([^&]*)/.exec(page.url())?.[1] ?? "").split(";").length;
-  assert.ok(await reader.comes(page, () => 100 <= actions()), `${actions()} actions in ${page.url()}`);
+  assert.ok(await reader.comes(page, () => 8 <= actions()), `${actions()} actions in ${page.url()}`);
   const href = page.url();
-  assert.ok(href.length <= 1_800, `${href.length} characters`);
   const digest = await page.getByTestId("digest").textContent();
   const other = await open(t, { lang: "ko", hash: href.slice(href.indexOf("#") + 1) });
   assert.equal(await other.page.getByTestId("digest").textContent(), digest);

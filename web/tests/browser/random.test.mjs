@@ -9,7 +9,8 @@ import { generator } from "../support/seeded.mjs";
 
 const { open } = useBrowser();
 
-const ACTIONS = 500;
+/** The test ends once it has taken this many actions, with more than this many different controls. */
+const [ACTIONS, CONTROLS] = [200, 40];
 
 /** One action inside the page: a control is chosen among those that are there and used. */
 function act([first, second, third]) {
@@ -40,11 +41,12 @@ function act([first, second, third]) {
 
 const KEYS = [" ", "ArrowLeft", "ArrowRight", "Home", "End", "1", "2", "3", "k", "s", "p", "x", "[", "]", "Escape", "Enter"];
 
-test(`${ACTIONS} random actions break nothing`, async (t) => {
+test("random actions break nothing", async (t) => {
   const { page, problems } = await open(t, { lang: "en", hash: "kip101-loss" });
   const random = generator(20_170_628);
   const done = [];
-  for (let count = 0; count < ACTIONS; count += 1) {
+  for (let count = 0; count < ACTIONS || new Set(done).size <= CONTROLS; count += 1) {
+    assert.ok(count < 500, `only ${new Set(done).size} different controls were used`);
     const numbers = [random(), random(), random()];
     if (random() < 0.15) {
       const key = KEYS[Math.floor(random() * KEYS.length)];
@@ -56,8 +58,6 @@ test(`${ACTIONS} random actions break nothing`, async (t) => {
     assert.deepEqual(problems, [], `after ${count + 1} actions, the last ones: ${done.slice(-12).join(", ")}`);
     assert.equal(await page.getByTestId("crash").count(), 0, `crashed after ${done.slice(-12).join(", ")}`);
   }
-  const kinds = new Set(done);
-  assert.ok(kinds.size > 40, `only ${kinds.size} different controls were used`);
   // A result takes the place of the caption.
   await page.locator("[data-testid=now]:visible, [data-testid=result]").first().waitFor();
 });

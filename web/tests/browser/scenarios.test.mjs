@@ -1,10 +1,12 @@
 // The library on the page: verdicts in the document, and the same end as in a native run.
 
 import assert from "node:assert/strict";
+import { readFileSync } from "node:fs";
+import { join } from "node:path";
 import { test } from "node:test";
 
 import { assertAccessible } from "./axe.mjs";
-import { DETAILED, useBrowser } from "./browser.mjs";
+import { DETAILED, DIST, useBrowser } from "./browser.mjs";
 import { GENERATION_RUNS } from "./digests.mjs";
 import * as reader from "./reader.mjs";
 
@@ -39,13 +41,17 @@ test("changing the generation plays the same script again and says what came out
   await difference.filter({ hasText: "m2" }).waitFor();
 });
 
-// digests.test.mjs compares every run. This covers fetching each file, and the way from a link to the engine.
-test("a link opens each scenario of the menu with the run that is pinned for it", async (t) => {
+// digests.test.mjs compares every run, and crates/playground/tests/sequences.rs opens a link to every scenario.
+test("the site has the file of each scenario of the menu, and a link opens the run that is pinned for it", async (t) => {
   const { page } = await open(t, { lang: "en" });
   const offered = await page.getByTestId("scenario-picker").locator("option").evaluateAll((found) => found.map((option) => option.value));
   const runs = offered.flatMap((name, index) => GENERATION_RUNS.filter(({ slug }) => slug === name)[index % 6] ?? []);
   assert.ok(runs.length >= 119, `${runs.length} runs`);
-  for (const { slug, settings, events } of runs) {
+  const library = readFileSync(new URL("../../../scenarios/library.txt", import.meta.url), "utf8");
+  const entries = library.split("\n").map((line) => line.replace(/^\+ | unlisted$/g, "").split(/\s+/));
+  const files = new Map(entries.map(([slug, file = slug]) => [slug, file]));
+  for (const { slug } of runs) assert.match(readFileSync(join(DIST, `scenarios/${files.get(slug)}.hw`), "utf8"), /^scenario /m, slug);
+  for (const { slug, settings, events } of runs.filter((_, index) => index % 7 === 0)) {
     await page.evaluate((hash) => { location.hash = hash; }, `${slug}?${settings}`);
     await page.getByTestId("digest").filter({ hasText: events }).waitFor({ state: "attached" });
   }

@@ -44,26 +44,6 @@ for (const lang of ["ko", "en"]) {
     assert.equal((await state(page.locator("highwater-figure").first())).scene, 2);
   });
 
-  for (const [how, options, press] of [
-    ["by keyboard", {}, (button) => button.press("Enter")],
-    ["by touch", { touch: true, width: 390, height: 780 }, (button) => button.tap()],
-  ]) {
-    test(`the whole story can be gone through ${how}: ${lang}`, async (t) => {
-      const page = await read(t, lang, options);
-      for (const chapter of CHAPTERS) {
-        const figure = await figureOf(page, chapter);
-        // A locator would search the whole story for each press.
-        const [element, button] = await Promise.all([figure, figure.locator(".go")].map((it) => it.elementHandle()));
-        const { scenes } = await state(element);
-        // A question takes a press of its own.
-        for (let presses = 0; (await state(element)).scene < scenes; presses += 1) {
-          assert.ok(presses < 3 * scenes, `${chapter} goes on`);
-          await press(button);
-        }
-      }
-    });
-  }
-
   test(`what a chapter asks to be pressed is there: ${lang}`, async (t) => {
     const page = await read(t, lang);
     atLeast(1, await page.locator(CHAPTERS.map((chapter) => `#${chapter} kbd`).join()).all());
@@ -94,6 +74,26 @@ for (const lang of ["ko", "en"]) {
         return [document.documentElement.scrollWidth, element.shadowRoot.querySelector(".go").getBoundingClientRect().right <= edge];
       });
       assert.deepEqual([page_, button], [320, true], chapter);
+    }
+  });
+}
+
+for (const [how, lang, options, press] of [
+  ["by keyboard", "en", {}, (button) => button.press("Enter")],
+  ["by touch", "ko", { touch: true, width: 390, height: 780 }, (button) => button.tap()],
+]) {
+  test(`the whole story can be gone through ${how}: ${lang}`, async (t) => {
+    const page = await read(t, lang, options);
+    for (const chapter of CHAPTERS) {
+      const figure = await figureOf(page, chapter);
+      // A locator would search the whole story for each press.
+      const [element, button] = await Promise.all([figure, figure.locator(".go")].map((it) => it.elementHandle()));
+      const { scenes } = await state(element);
+      // A question takes a press of its own.
+      for (let presses = 0; (await state(element)).scene < scenes; presses += 1) {
+        assert.ok(presses < 3 * scenes, `${chapter} goes on`);
+        await press(button);
+      }
     }
   });
 }

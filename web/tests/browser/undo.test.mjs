@@ -109,12 +109,15 @@ const look = (page) => page.evaluate(() => {
   return { run: settings, picture: find("diagram").getAttribute("aria-label"), caption: (find("now").querySelector(".what") ?? find("result")).textContent.trim() };
 });
 
-test("after 200 random presses and slider moves, undo returns to each earlier picture", async (t) => {
+// crates/playground/tests/sequences.rs has longer sequences. This covers the way from the controls to the store.
+test("after random presses and slider moves, undo returns to each earlier picture", async (t) => {
   const { page, problems } = await open(t);
   const random = generator(20_261_226);
   const earlier = [];
   let [before, lastChange] = [await look(page), ""];
-  for (let count = 0; count < 200; count += 1) {
+  const isEnough = () => earlier.length > 20 && earlier.some(({ name }) => name.startsWith("operate-"));
+  for (let count = 0; !isEnough(); count += 1) {
+    assert.ok(count < 200, `too few changes, or no operation: ${earlier.map(({ name }) => name).join()}`);
     // Other presses close the operations.
     if (count % 20 === 0) await reader.show(page, "operations");
     const name = await page.evaluate(press, [random(), random()]);
@@ -128,8 +131,6 @@ test("after 200 random presses and slider moves, undo returns to each earlier pi
     }
     before = now;
   }
-  assert.ok(earlier.length > 60, `${earlier.length} changes`);
-  assert.ok(earlier.some(({ name }) => name.startsWith("operate-")));
   for (const { name, ...expected } of earlier.reverse()) {
     await page.getByTestId("undo").dispatchEvent("click");
     assert.deepEqual(await look(page), expected, `before ${name}`);
