@@ -123,7 +123,7 @@ fn the_link_of_a_run_with_a_hundred_actions_is_short_and_leads_to_the_same_run()
     let actions = [Action::Produce, Action::CrashOrStart(Node::Broker(BrokerId(0)))];
     let intents = actions.map(Intent::Act).into_iter().cycle().take(100);
     let store = open("kip101-loss?gen=kip320", intents);
-    assert!(store.link().actions.len() >= 100, "{} actions", store.link().actions.len());
+    assert_eq!(store.timeline().user_actions().len(), 100);
     let link = store.link().write();
     // This leaves 100 of 1,800 characters for the site's address.
     assert!(link.len() <= 1_700, "{} characters", link.len());
