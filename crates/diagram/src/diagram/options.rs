@@ -114,7 +114,7 @@ impl<'a> Diagram<'a> {
         Diagram { other, ..self }
     }
 
-    /// Makes the diagram as much higher as the details of [`Subject::added`] need.
+    /// Makes the diagram as much higher as the details of `Subject::added` need.
     #[must_use]
     pub fn with_room_for_details(mut self) -> Self {
         while self.added().lines() > 0
