@@ -11,6 +11,7 @@ mod fairness;
 mod finalizing;
 mod groups;
 mod intents;
+mod links;
 mod load;
 mod metadata_loss;
 mod model;

@@ -50,6 +50,15 @@ test("Back restores a replaced run, and Forward the new one", async (t) => {
   }
 });
 
+test("Back returns to a link's run after a setting has changed it", async (t) => {
+  const { page } = await open(t, { hash: "crash-before-copy?kafka=4.4&at=10s", held: false });
+  await page.getByTestId("rf").press("ArrowLeft");
+  assert.ok(await reader.comes(page, () => page.url().includes("rf=2")));
+  await page.goBack();
+  assert.ok(await reader.comes(page, async () => (await page.getByTestId("rf").inputValue()) === "3"));
+  assert.match(page.url(), /crash-before-copy\?kafka=4.4&at=10s/);
+});
+
 test("a reload restores a run whose text is too long for the address", async (t) => {
   const text = `scenario long\ncluster kafka=4.4 brokers=3\ntopic t rf=3\n${"# a comment\n".repeat(600)}traffic 1/s\nwait 3s`;
   const { page } = await open(t, { hash: `own-text?text=${encodeURIComponent(text)}`, held: false });
