@@ -47,6 +47,9 @@ export function compile(block: Block, { defaults, overrides, animated, narrow, o
     if (problems.length > 0) return { problems, isInvalid };
     return { text, picture: render(text, options), attributes };
   } catch (error) {
-    return { problems: [{ line: 0, message: messageOf(error) }], isInvalid: true };
+    // The error of `cleanText` begins with its place.
+    const place = /^(\d+):(\d+): (.*)/.exec(messageOf(error));
+    const problem = place ? { line: Number(place[1]), column: Number(place[2]), message: place[3] } : { line: 0, message: messageOf(error) };
+    return { problems: [problem], isInvalid: true };
   }
 }

@@ -143,7 +143,7 @@ test("on its own page, a narrow figure grows instead of cutting its second run",
 });
 
 test("a control shows every value that the script uses, and plays the one that is chosen", async (t) => {
-  const text = readFileSync("../../crates/figure/tests/warnings/slider-says-all.hw", "utf8");
+  const text = readFileSync("../../../crates/figure/tests/warnings/slider-says-all.hw", "utf8");
   const page = await openFigure(t, { text });
   assert.deepEqual(await page.locator(".segments [aria-pressed=mixed]").allInnerTexts(), ["1", "all"]);
   await choice(page, "acks", "all").click();

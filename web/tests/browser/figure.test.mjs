@@ -273,7 +273,7 @@ test("the menu leads to the same moment in the playground", async (t) => {
   await inside(page, ".more").click();
   await assertAccessible(page, "a figure's panel");
   const link = await inside(page, ".panel a").first().getAttribute("href");
-  assert.match(link, /#\w{4}\/two-crashes\?gen=kip101&at=\d+$/);
+  assert.match(link, /#\w{4}\/two-crashes\?gen=kip101&at=\d+ms\.\d+$/);
 });
 
 test("a link plays the text that it carries", async (t) => {

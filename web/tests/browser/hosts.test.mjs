@@ -60,7 +60,7 @@ test("each generator's block becomes one figure, and the text around it stays", 
 });
 
 test("the manual's first block plays", async (t) => {
-  const [, markdown] = /````markdown\n(.*?)````/s.exec(read("../../docs/embedding.md"));
+  const [, markdown] = /````markdown\n(.*?)````/s.exec(read("../../../docs/embedding.md"));
   const page = await openPost(t, marked.parse(markdown));
   await page.locator(".go").click();
   assert.match(await page.locator(".say").innerText(), /^m is acknowledged/);
@@ -114,7 +114,7 @@ test("a page without a charset that loads the script twice shows Korean", async 
   const page = await openPost(t, `<highwater-figure lang="ko" scenario="two-crashes"></highwater-figure>${SCRIPT}`, { contentType: "text/html" });
   assert.notEqual(await page.evaluate(() => document.characterSet), "UTF-8");
   assert.equal(await page.locator(".go").innerText(), "계속 ❯");
-  assert.equal(await page.locator("h3").innerText(), /^title ko "(.*)"/m.exec(read("../../scenarios/two-crashes.hw"))[1]);
+  assert.equal(await page.locator("h3").innerText(), /^title ko "(.*)"/m.exec(read("../../../scenarios/two-crashes.hw"))[1]);
 });
 
 test("data-source and data-controls are read, and a broken encoding is named", async (t) => {

@@ -108,7 +108,7 @@ test("its script, its link and its entry of library.json are right", async (t) =
   await page.waitForFunction(() => document.querySelector("highwater-figure").state?.scenes < 3);
 
   await page.goto(new URL(`../${examples("text").at(-1).trim()}`, page.url()).href);
-  await page.waitForFunction(() => document.querySelector("[data-testid=scrubber]")?.value === "40");
+  await page.waitForFunction(() => document.querySelector("[data-testid=scrubber]")?.value === "16");
   assert.equal(await page.getByTestId("notice").isVisible(), false);
 
   const shown = JSON.parse(examples("json")[0]);

@@ -89,7 +89,7 @@ test("the playground shares its run as an element and as pictures, however long 
   await allowLocalLinks(page);
   await shows(page, ".warning", "more than 2,000");
   const frame = (await publish(t, page, await copy(page, "own site"))).frameLocator("iframe");
-  assert.match(await frame.getByTestId("open-full").getAttribute("href"), /own-text\?rf=2&at=3$/);
+  assert.match(await frame.getByTestId("open-full").getAttribute("href"), /own-text\?rf=2&at=20ms\.1$/);
   await copy(page, "Naver");
   for (const type of ["PNG", "GIF"]) {
     const { name, content } = await download(page, type);
@@ -130,7 +130,7 @@ test("without a public address, every destination has a download and no dead lin
     assert.doesNotMatch(await page.locator(".steps").textContent(), /127\.0\.0\.1/);
   }
   await page.goto(await page.getByRole("link", { name: "GitHub Pages" }).getAttribute("href"));
-  await shows(page, "h1", "GitHub Pages");
+  await shows(page, "h2", "GitHub Pages");
 });
 
 test("a picture is named after its side, or has both", async (t) => {

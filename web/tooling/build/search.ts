@@ -8,6 +8,7 @@ import { type HTMLElement, parse } from "node-html-parser";
 import type { Entry } from "../../pages/search/entry.ts";
 import type { Lang } from "../../publish/share/subject.ts";
 import { data } from "./data.ts";
+import { MOVED_PAGES } from "./moved-pages.ts";
 import { address } from "./page.ts";
 import { read, staging, write } from "./site.ts";
 
@@ -80,7 +81,7 @@ function libraryEntries(learn: HTMLElement, lang: Lang): Entry[] {
 function entries(lang: Lang): Entry[] {
   const [learn, manual] = lang === "ko" ? ["learn.html", "docs/ko"] : ["en/learn.html", "docs"];
   const learnAddress = address("learn", lang);
-  const pages = readdirSync(join(staging, manual)).filter((name) => name.endsWith(".html") && name !== "index.html").sort();
+  const pages = readdirSync(join(staging, manual)).filter((name) => name.endsWith(".html") && name !== "index.html" && !(basename(name, ".html") in MOVED_PAGES)).sort();
   return [
     ...libraryEntries(readPage(learn), lang),
     ...terms(readPage(learn), learnAddress),

@@ -59,12 +59,21 @@ test("check reads a scenario that was copied with its prompt and fence", () => {
 });
 
 test("check reports unreadable files and continues", () => {
-  write("latin1.md", Buffer.from("one\ncafé\n", "latin1"));
-  assert.deepEqual(command("check", "latin1.md", "absent.md", "two-crashes"), {
+  write("prose.md", Buffer.from(`café\n\n${fence(`${GOOD}# café\n`)}`, "latin1"));
+  write("utf16.md", Buffer.from(fence(GOOD), "utf16le"));
+  assert.deepEqual(command("check", "utf16.md", "absent.md", "prose.md"), {
     status: 2,
     stdout: "1 passed, 0 failed\n",
-    stderr: "latin1.md:2: not UTF-8 or UTF-16 text; save the file as UTF-8\nabsent.md: no such file, folder or library scenario\n",
+    stderr: "utf16.md:1: not UTF-8, or UTF-16 with a byte order mark; save the file as UTF-8\nabsent.md: no such file, folder or library scenario\n",
   });
+});
+
+test("bytes that can't be decoded are refused where they are used", () => {
+  write("caption.md", Buffer.from(`one\n\n${fence(`${GOOD}say "café"\n`)}`, "latin1"));
+  const { status, stderr } = command("check", "caption.md");
+  assert.equal(status, 2);
+  assert.match(stderr, new RegExp(`^caption.md:${GOOD.split("\n").length + 3}:9: .*save it as UTF-8`));
+  assert.match(command("html", "prose.md").stderr, /^prose.md:1: not UTF-8/);
 });
 
 test("render writes a picture for each scenario, or none", () => {
