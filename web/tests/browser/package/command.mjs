@@ -58,8 +58,10 @@ test("check reads a scenario that was copied with its prompt and fence", () => {
   assert.equal(command("check", "copied.hw").stdout, "1 passed, 0 failed\n");
 });
 
+const ASCII = "scenario s\ncluster kafka=4.4 brokers=1\ntopic t rf=1\n";
+
 test("check reports unreadable files and continues", () => {
-  write("prose.md", Buffer.from(`café\n\n${fence(`${GOOD}# café\n`)}`, "latin1"));
+  write("prose.md", Buffer.from(`café\n\n${fence(`${ASCII}# café\n`)}`, "latin1"));
   write("utf16.md", Buffer.from(fence(GOOD), "utf16le"));
   assert.deepEqual(command("check", "utf16.md", "absent.md", "prose.md"), {
     status: 2,
@@ -69,10 +71,10 @@ test("check reports unreadable files and continues", () => {
 });
 
 test("bytes that can't be decoded are refused where they are used", () => {
-  write("caption.md", Buffer.from(`one\n\n${fence(`${GOOD}say "café"\n`)}`, "latin1"));
+  write("caption.md", Buffer.from(`one\n\n${fence(`${ASCII}say "café"\n`)}`, "latin1"));
   const { status, stderr } = command("check", "caption.md");
   assert.equal(status, 2);
-  assert.match(stderr, new RegExp(`^caption.md:${GOOD.split("\n").length + 3}:9: .*save it as UTF-8`));
+  assert.match(stderr, /^caption.md:7:9: .*save it as UTF-8/);
   assert.match(command("html", "prose.md").stderr, /^prose.md:1: not UTF-8/);
 });
 
