@@ -16,7 +16,7 @@ const api = await importInstalled("highwater");
 /** The items or entries that are listed under a key. */
 function listed(key) {
   const items = Array.isArray(calls[key]) ? calls[key] : Object.entries(calls[key]);
-  assert.ok(items.length >= (key === "types" ? 4 : 5), key);
+  assert.ok((key === "types" ? items.flatMap(([, names]) => names) : items).length >= 5, key);
   return items;
 }
 
