@@ -6,7 +6,7 @@ use highwater_playground::store::Notice;
 use highwater_scenario::link::{Link, Note};
 use highwater_scenario::own_cluster::ClusterChange;
 
-use crate::intents::{open, pictures, set};
+use crate::intents::{crash, open, pictures, set};
 
 #[test]
 fn a_link_to_a_moment_opens_paused_there() {
@@ -40,4 +40,16 @@ fn a_link_keeps_the_open_partition() {
     }
     let notes = vec![Note::left_out("partition=other-1")];
     assert_eq!(open("disk-dies?partition=other-1", []).notice, Some(Notice::BrokenLink(notes)));
+}
+
+#[test]
+fn a_link_keeps_its_moment_under_a_load_on_several_partitions() {
+    let text = "scenario s\ncluster kafka=4.4 brokers=4\ntopic t partitions=6 rf=3\ntraffic 10000/s to t record.size=1kB\nwait 5s\n";
+    let link = Link { slug: "own-text".into(), text: Some(text.into()), ..Link::default() };
+    let store = open(&link.write(), [Intent::SeekTime(6_000), crash(1), Intent::SeekTime(15_000)]);
+    assert!(store.timeline().model().has_sizes(), "{:?}", store.notice);
+    assert!(store.link().actions.contains(":k1"), "{:?}", store.link());
+    let opened = open(&store.link().write(), []);
+    assert_eq!((&opened.notice, opened.link().at), (&None, store.link().at));
+    assert_eq!(pictures(&opened), pictures(&store));
 }
