@@ -6,6 +6,8 @@ pub(super) const LAYERS: &[(&str, &[&str])] = &[
     ("highwater-input", &[]),
     ("highwater-protocol", &[]),
     ("highwater-test-support", &[]),
+    // It is compiled first, and `generate` has to run while other crates do not compile.
+    ("xtask", &[]),
     ("highwater-engine", &["highwater-protocol"]),
     ("highwater-kafka-output", &["highwater-engine", "highwater-protocol"]),
     (
@@ -23,7 +25,6 @@ pub(super) const LAYERS: &[(&str, &[&str])] = &[
         &["highwater-engine", "highwater-kafka-output", "highwater-messages", "highwater-protocol"],
     ),
     ("highwater-explorer", &["highwater-engine", "highwater-protocol", "highwater-scenario"]),
-    ("xtask", &["highwater-messages"]),
     (
         "highwater-assessment",
         &[
