@@ -3,7 +3,7 @@
 use highwater_assessment::assessment::{Harm, Measure, Status};
 use highwater_messages::Lang::En;
 
-use crate::consumers::{SEPARATE_COORDINATOR, TOPIC, assert_seconds, assess};
+use crate::support::{SEPARATE_COORDINATOR, TOPIC, assert_seconds, assess};
 
 #[test]
 fn a_synchronous_commit_blocks_without_a_coordinator() {

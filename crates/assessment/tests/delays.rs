@@ -2,7 +2,7 @@
 
 use highwater_assessment::assessment::{Measure, WaitsFor};
 
-use crate::consumers::{TOPIC, assess, compare, script};
+use crate::support::{TOPIC, assess, compare, script};
 
 #[test]
 fn a_record_that_is_read_again_after_a_reset_has_not_waited() {

@@ -2,6 +2,7 @@
 
 mod assumptions;
 mod commits;
+mod comparisons;
 mod consumers;
 mod contrasts;
 mod delays;
@@ -10,6 +11,7 @@ mod load_properties;
 mod long_runs;
 mod manual;
 mod skipping;
+mod support;
 mod traces;
 
 #[global_allocator]

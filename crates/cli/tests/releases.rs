@@ -42,7 +42,7 @@ fn an_upgrade_names_the_rule_behind_a_difference() {
 fn a_replaced_failure_keeps_its_row_and_names_its_replacement() {
     let report: serde_json::Value = serde_json::from_str(&output("failures --json", 0)).unwrap();
     let rows = report["failures"].as_array().unwrap();
-    assert_eq!([&rows[4]["scenario"], &rows[4]["class"]], ["long-maintenance", "everyday"]);
+    assert_eq!([&rows[2]["scenario"], &rows[2]["class"]], ["first-broker-maintenance", "everyday"]);
     let (current, replaced): (Vec<_>, Vec<_>) =
         rows.iter().partition(|it| it["replacedBy"].is_null());
     assert_eq!((current.len(), replaced.len()), (11, 8));

@@ -26,7 +26,7 @@ pub enum FastForward {
     /// Any time in which every component is steady.
     #[default]
     Full,
-    /// No retention check, and no time with a mirror, a stopped group or without sizes. Released links count their steps so.
+    /// No retention check, and no time with a mirror, a stopped group or without sizes. Stored links count their steps so.
     Basic,
     Off,
 }
@@ -100,7 +100,7 @@ pub struct Capacity {
     /// Whether slow traffic in records has sizes too, so that limits apply to it and its time can be skipped.
     pub sizes_all_traffic: bool,
     /// Whether the script was too long for one run. Filling buffers are then skipped too. Other runs play them, because
-    /// released links count those steps.
+    /// stored links count those steps.
     pub is_long_run: bool,
 }
 

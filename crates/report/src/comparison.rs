@@ -5,7 +5,6 @@ use std::cell::RefCell;
 use highwater_assessment::assessment::Assessment;
 use highwater_messages::Lang;
 use highwater_protocol::produce::Acks;
-use highwater_protocol::sorting::SharedSort;
 use highwater_scenario::RunOutcome;
 use highwater_scenario::Settings;
 use highwater_scenario::failures::{Failure, FailureClass};
@@ -16,19 +15,16 @@ use serde::Serialize;
 
 use crate::version::Version;
 
-/// The rows of release `06841c04`, which keep their places in the JSON, each with the failure that replaces it in the table.
-const RELEASED_ROWS: [(&str, Option<&str>); 11] = [
-    ("crash-mid-write", Some("crash-before-copy")),
-    ("disk-dies", None),
-    ("stale-replica-returns", Some("stale-and-empty-return")),
-    ("two-disks-die", Some("first-two-disks-die")),
-    ("long-maintenance", Some("first-broker-maintenance")),
-    ("last-copy-dies", Some("two-down-disk-dies")),
-    ("disks-die-in-maintenance", Some("one-down-two-disks-die")),
-    ("slow-broker", Some("slow-replication")),
-    ("leader-isolated", None),
-    ("zone-lost", Some("zone-power-cut")),
-    ("power-cut", None),
+/// The failures that the JSON lists after those of the table, each with its `replacedBy`.
+const REPLACED: [(&str, &str); 8] = [
+    ("crash-mid-write", "crash-before-copy"),
+    ("stale-replica-returns", "stale-and-empty-return"),
+    ("two-disks-die", "first-two-disks-die"),
+    ("long-maintenance", "first-broker-maintenance"),
+    ("last-copy-dies", "two-down-disk-dies"),
+    ("disks-die-in-maintenance", "one-down-two-disks-die"),
+    ("slow-broker", "slow-replication"),
+    ("zone-lost", "zone-power-cut"),
 ];
 
 /// The structure of `failures --json`. Field names are a public interface.
@@ -114,18 +110,12 @@ pub fn json_with_progress(
     settings: &Settings,
     on_progress: &mut dyn FnMut(usize, usize),
 ) -> Result<String, String> {
-    let released = |name| RELEASED_ROWS.iter().position(|(known, _)| *known == name);
-    let replacement = |name| RELEASED_ROWS[released(name)?].1;
+    let replacement = |name| REPLACED.iter().find(|(old, _)| *old == name).map(|(_, new)| *new);
     let replaced = Failure::all().filter(|it| replacement(it.name).is_some());
     let mut scenarios = FailureResults::scenarios(None);
     scenarios.extend(replaced.map(|it| FailureScenario::new(it, None)));
     let mut comparison = compare(&scenarios, settings, on_progress)?;
-    let mut rows = comparison.rows.clone();
-    // Release `e6668579` has the other replacements after those rows, and they keep their places too.
-    let is_later = |name| name == "crash-before-copy";
-    rows.sort_shared_by_key(|row| {
-        (released(row.failure.name).unwrap_or(usize::MAX), is_later(row.failure.name))
-    });
+    let rows = comparison.rows.clone();
     comparison.rows.retain(|row| replacement(row.failure.name).is_none());
     let failures = rows.iter().map(|row| Entry {
         scenario: row.failure.name,

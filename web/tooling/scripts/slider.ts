@@ -12,7 +12,7 @@ import { launch } from "./browser.ts";
 import { HISTORY, LARGE } from "./histories.ts";
 import { Host } from "./host.ts";
 
-/** Every release since `06841c04` has these. */
+/** Both sites must have these failures. */
 const FAILURES = ["crash-mid-write", "disk-dies", "long-maintenance", "stale-replica-returns", "power-cut"];
 const ownText = (text: string) => `own-text?text=${encodeURIComponent(text)}`;
 /** No value is the one before the first move, so there are always two runs. Only the step to 1 is not to a neighbouring position. */

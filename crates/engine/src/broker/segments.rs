@@ -166,7 +166,7 @@ impl Broker {
     }
 }
 
-/// Whether a follower deletes bytes of the entry that it is copying. That would end the skips of released links elsewhere.
+/// Whether a follower deletes bytes of the entry that it is copying. That would end the skips of stored links elsewhere.
 fn deletes_during_copy(turn: &Turn<'_>) -> bool {
     turn.config.capacity.fast_forward != FastForward::Basic
 }

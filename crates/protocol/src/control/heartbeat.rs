@@ -162,18 +162,18 @@ pub fn next_state(
     brokers: &[BrokerHeartbeatState],
 ) -> BrokerControlState {
     use BrokerControlState as State;
-    use WantedState as Wish;
+    use WantedState as Wanted;
     match (broker.control_state(), heartbeat.wanted) {
-        (State::Fenced, Wish::ShutDown | Wish::FenceAndShutDown) => State::ShutdownNow,
-        (State::Fenced, Wish::Run) if is_caught_up(heartbeat) => State::Unfenced,
-        (State::Fenced, Wish::Run | Wish::Fence) => State::Fenced,
-        (State::Unfenced, Wish::FenceAndShutDown) => State::ShutdownNow,
-        (State::Unfenced, Wish::Fence) => State::Fenced,
-        (State::Unfenced, Wish::ShutDown) => match heartbeat.leaderships {
+        (State::Fenced, Wanted::ShutDown | Wanted::FenceAndShutDown) => State::ShutdownNow,
+        (State::Fenced, Wanted::Run) if is_caught_up(heartbeat) => State::Unfenced,
+        (State::Fenced, Wanted::Run | Wanted::Fence) => State::Fenced,
+        (State::Unfenced, Wanted::FenceAndShutDown) => State::ShutdownNow,
+        (State::Unfenced, Wanted::Fence) => State::Fenced,
+        (State::Unfenced, Wanted::ShutDown) => match heartbeat.leaderships {
             Leaderships::Some => State::ControlledShutdown,
             Leaderships::None => State::ShutdownNow,
         },
-        (State::Unfenced, Wish::Run) => State::Unfenced,
+        (State::Unfenced, Wanted::Run) => State::Unfenced,
         (State::ControlledShutdown, _) => {
             let moved = broker
                 .controlled_shutdown_offset

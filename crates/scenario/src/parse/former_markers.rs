@@ -1,4 +1,4 @@
-//! Texts in released links say with a name and a comment what `own-cluster` and `user-actions` say now.
+//! Texts in stored links say with a name and a comment what `own-cluster` and `user-actions` say now.
 
 use crate::model::Scenario;
 

@@ -68,7 +68,7 @@ impl Analysis {
             .collect()
     }
 
-    /// The released section repeats the evidence of two checks.
+    /// The section on copies repeats the evidence of two checks.
     fn copy_section(&self, checks: &[Check], lang: Lang) -> Option<Section> {
         let named = |name| checks.iter().find(|check| check.name == name);
         let (time, space) = named(CheckName::CopyTime).zip(named(CheckName::DiskSpace))?;
