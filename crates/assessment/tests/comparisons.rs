@@ -3,7 +3,7 @@
 use std::rc::Rc;
 
 use expect_test::expect;
-use highwater_assessment::assessment::{Assessment, Harm, Measure, Status};
+use highwater_assessment::assessment::{Assessment, Measure, Status};
 use highwater_assessment::comparison::{Comparison, Risk};
 use highwater_messages::Lang::{En, Ko};
 use highwater_protocol::produce::Acks;

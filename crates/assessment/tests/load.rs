@@ -207,14 +207,6 @@ fn a_buffer_that_fills_for_hours_is_skipped() {
 }
 
 #[test]
-fn a_rolling_restart_of_nine_brokers_plays_to_its_end() {
-    let assessment = assess(
-        "brokers=9 network.speed=125MB/s;topic t partitions=24 rf=3 min.insync.replicas=2;group t consumers=3;traffic 10MB/s to t producers=20;wait 10min;for b in all;stop b clean;until down b;wait 3min;start b;wait 10min;end",
-    );
-    assert_eq!(assessment.worst_harm(), None);
-}
-
-#[test]
 fn the_longest_wait_after_a_peak_is_that_of_its_last_record() {
     // The peak leaves 3.6 million records, which take a millisecond each.
     let after = |time| {
@@ -258,4 +250,16 @@ fn reads_behind_slow_followers_are_late_and_do_not_stop() {
     )
     .summary(Lang::En);
     assert!(summary.contains("readable later and later"), "{summary}");
+}
+
+mod large {
+    use super::*;
+
+    #[test]
+    fn a_rolling_restart_of_nine_brokers_plays_to_its_end() {
+        let assessment = assess(
+            "brokers=9 network.speed=125MB/s;topic t partitions=24 rf=3 min.insync.replicas=2;group t consumers=3;traffic 10MB/s to t producers=20;wait 10min;for b in all;stop b clean;until down b;wait 3min;start b;wait 10min;end",
+        );
+        assert_eq!(assessment.worst_harm(), None);
+    }
 }

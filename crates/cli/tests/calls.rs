@@ -3,6 +3,7 @@
 use std::collections::BTreeSet;
 use std::process::Command;
 
+use highwater_test_support::sample;
 use rayon::prelude::*;
 use serde_json::Value;
 
@@ -27,7 +28,7 @@ fn collect_keys(value: &Value, path: &str, keys: &mut BTreeSet<String>) {
 
 #[test]
 fn calls_keep_their_exit_codes_and_json_keys() {
-    calls().par_iter().for_each(|row| {
+    sample(calls()).par_iter().for_each(|row| {
         let (call, temporary) = (row[0], tempfile::tempdir().expect("a folder"));
         let argument = |word: &str| word.replace("$TMP", &temporary.path().to_string_lossy());
         let mut command = Command::new(env!("CARGO_BIN_EXE_highwater"));

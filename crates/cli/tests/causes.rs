@@ -182,15 +182,20 @@ fn check(slug: &str) -> Findings {
     findings
 }
 
-#[test]
-fn every_control_has_one_cause_that_only_one_run_has() {
-    let all: Vec<Findings> = sample(library::slugs()).par_iter().map(|slug| check(slug)).collect();
-    let wrong = Vec::from_iter(all.iter().flat_map(|findings| findings.wrong.clone()));
-    assert!(wrong.is_empty(), "{}", wrong.join("\n"));
-    let pairs: usize = all.iter().map(|findings| findings.pairs).sum();
-    let decisions: usize = all.iter().map(|findings| findings.decisions).sum();
-    assert!(
-        pairs > at_least(700) && decisions > at_least(600),
-        "{pairs} pairs, {decisions} decisions"
-    );
+mod large {
+    use super::*;
+
+    #[test]
+    fn every_control_has_one_cause_that_only_one_run_has() {
+        let all: Vec<Findings> =
+            sample(library::slugs()).par_iter().map(|slug| check(slug)).collect();
+        let wrong = Vec::from_iter(all.iter().flat_map(|findings| findings.wrong.clone()));
+        assert!(wrong.is_empty(), "{}", wrong.join("\n"));
+        let pairs: usize = all.iter().map(|findings| findings.pairs).sum();
+        let decisions: usize = all.iter().map(|findings| findings.decisions).sum();
+        assert!(
+            pairs > at_least(700) && decisions > at_least(600),
+            "{pairs} pairs, {decisions} decisions"
+        );
+    }
 }

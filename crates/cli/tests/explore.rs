@@ -226,46 +226,6 @@ fn the_json_has_the_question_the_bounds_and_the_answer() {
     assert_eq!(report["progress"]["distinct"], 1_754);
 }
 
-/// Every question that has an answer in so small a cluster, in every generation.
-#[test]
-fn what_is_found_plays_as_a_scenario_with_the_same_verdict() {
-    let mut played = 0;
-    for generation in ["hw", "kip101", "kip279", "kip320", "strict", "elr"] {
-        for question in [
-            "acked-record-lost",
-            "consumed-record-lost",
-            "high-watermark-went-back",
-            "write-blocked",
-        ] {
-            let output = explore(&[
-                "--generation",
-                generation,
-                "--question",
-                question,
-                "--rf",
-                "2",
-                "--min-isr",
-                "1",
-                "--scenario",
-                "--quiet",
-            ]);
-            let context = format!("{generation} {question}: {}", text(&output.stderr));
-            assert_eq!(code(&output), 0, "{context}");
-            let source = file(&format!("found-{generation}-{question}.hw"), text(&output.stdout));
-            let run = highwater(&["run", &source, "--json"]);
-            assert_eq!(code(&run), 0, "{context}{}", text(&run.stdout));
-            let report: Value = serde_json::from_slice(&run.stdout).expect("it prints JSON");
-            assert_eq!(report["script"]["end"], "finished", "{context}");
-            let verdicts = report["verdicts"].as_array().expect("a list");
-            let said = verdicts.iter().any(|verdict| verdict["kind"] == question);
-            assert_eq!(said, question != "write-blocked", "{context}");
-            assert!(!report["expectations"].as_array().expect("a list").is_empty());
-            played += 1;
-        }
-    }
-    assert_eq!(played, 24);
-}
-
 #[test]
 fn divergence_and_what_no_repair_helps_play_as_well() {
     let cases: [(&[&str], &str); 2] = [
@@ -369,14 +329,6 @@ fn the_abstract_model_has_as_many_states_as_tlc_counts() {
 }
 
 #[test]
-fn the_usual_bounds_have_as_many_states_as_tlc_counts() {
-    let report = json(&["--reference", "kip320", "--json"]);
-    assert_eq!(report["progress"]["distinct"], 737_794);
-    let report = json(&["--reference", "kip320", "--log", "3", "--records", "3", "--json"]);
-    assert_eq!(report["progress"]["distinct"], 4_093_531);
-}
-
-#[test]
 fn a_request_that_makes_no_sense_is_refused_with_what_would_do() {
     let cases: [(&[&str], &str); 10] = [
         (&["--rf", "9"], "the replication factor is 1 to 5 here\n"),
@@ -465,5 +417,58 @@ fn how_many_controllers_may_fail_is_computed() {
     assert!(said.contains("controller 1 fails, controller 2 fails."), "{said}");
     for wrong in [&["--controllers", "0"][..], &["--controllers", "3", "--rf", "3"]] {
         assert_eq!(code(&explore(wrong)), 2, "{wrong:?}");
+    }
+}
+
+mod large {
+    use super::*;
+
+    /// Every question that has an answer in so small a cluster, in every generation.
+    #[test]
+    fn what_is_found_plays_as_a_scenario_with_the_same_verdict() {
+        let mut played = 0;
+        for generation in ["hw", "kip101", "kip279", "kip320", "strict", "elr"] {
+            for question in [
+                "acked-record-lost",
+                "consumed-record-lost",
+                "high-watermark-went-back",
+                "write-blocked",
+            ] {
+                let output = explore(&[
+                    "--generation",
+                    generation,
+                    "--question",
+                    question,
+                    "--rf",
+                    "2",
+                    "--min-isr",
+                    "1",
+                    "--scenario",
+                    "--quiet",
+                ]);
+                let context = format!("{generation} {question}: {}", text(&output.stderr));
+                assert_eq!(code(&output), 0, "{context}");
+                let source =
+                    file(&format!("found-{generation}-{question}.hw"), text(&output.stdout));
+                let run = highwater(&["run", &source, "--json"]);
+                assert_eq!(code(&run), 0, "{context}{}", text(&run.stdout));
+                let report: Value = serde_json::from_slice(&run.stdout).expect("it prints JSON");
+                assert_eq!(report["script"]["end"], "finished", "{context}");
+                let verdicts = report["verdicts"].as_array().expect("a list");
+                let said = verdicts.iter().any(|verdict| verdict["kind"] == question);
+                assert_eq!(said, question != "write-blocked", "{context}");
+                assert!(!report["expectations"].as_array().expect("a list").is_empty());
+                played += 1;
+            }
+        }
+        assert_eq!(played, 24);
+    }
+
+    #[test]
+    fn the_usual_bounds_have_as_many_states_as_tlc_counts() {
+        let report = json(&["--reference", "kip320", "--json"]);
+        assert_eq!(report["progress"]["distinct"], 737_794);
+        let report = json(&["--reference", "kip320", "--log", "3", "--records", "3", "--json"]);
+        assert_eq!(report["progress"]["distinct"], 4_093_531);
     }
 }

@@ -83,29 +83,40 @@ fn standard_input_is_named_beside_a_file() {
 }
 
 #[test]
-fn a_large_log_is_read_from_a_file_or_stdin_also_without_a_temporary_folder() {
-    let topics =
-        concat!(env!("CARGO_MANIFEST_DIR"), "/../cluster-check/tests/cases/any-broker.txt");
-    let routine = format!("[2026-12-28 10:00:00,000] INFO {}\n", "a".repeat(2_000));
-    let log = file("files-large.log", &(routine.repeat(600) + "ERROR the disk is full"));
-    let folder = env!("CARGO_TARGET_TMPDIR");
-    for (name, folder) in [(&*log, folder), ("-", folder), ("-", &format!("{folder}/absent"))] {
-        let output =
-            command(&["before", "--describe", topics, "--describe", name, "--restart=7", "--all"])
-                .stdin(std::fs::File::open(&log).unwrap())
-                .env("TMPDIR", folder)
-                .output()
-                .unwrap();
-        let report = String::from_utf8_lossy(&output.stdout);
-        assert!(report.contains("Line 601 (\"ERROR …\")"), "{name}: {output:?}");
-    }
-}
-
-#[test]
 fn an_input_over_the_limit_is_refused() {
     let log = file("files-too-large.log", "");
     std::fs::File::create(&log).unwrap().set_len((128 << 20) + 1).unwrap();
     let output = highwater(&["before", "--describe", &log]);
     assert_eq!(code(&output), 2);
     assert!(String::from_utf8_lossy(&output.stderr).contains(".log: larger than 128 MiB"));
+}
+
+mod large {
+    use super::*;
+
+    #[test]
+    fn a_large_log_is_read_from_a_file_or_stdin_also_without_a_temporary_folder() {
+        let topics =
+            concat!(env!("CARGO_MANIFEST_DIR"), "/../cluster-check/tests/cases/any-broker.txt");
+        let routine = format!("[2026-12-28 10:00:00,000] INFO {}\n", "a".repeat(2_000));
+        let log = file("files-large.log", &(routine.repeat(600) + "ERROR the disk is full"));
+        let folder = env!("CARGO_TARGET_TMPDIR");
+        for (name, folder) in [(&*log, folder), ("-", folder), ("-", &format!("{folder}/absent"))] {
+            let output = command(&[
+                "before",
+                "--describe",
+                topics,
+                "--describe",
+                name,
+                "--restart=7",
+                "--all",
+            ])
+            .stdin(std::fs::File::open(&log).unwrap())
+            .env("TMPDIR", folder)
+            .output()
+            .unwrap();
+            let report = String::from_utf8_lossy(&output.stdout);
+            assert!(report.contains("Line 601 (\"ERROR …\")"), "{name}: {output:?}");
+        }
+    }
 }

@@ -22,6 +22,7 @@ use highwater_scenario::Settings;
 use highwater_scenario::model::Scenario;
 use highwater_scenario::renumber::{first_partition_ids, renumber};
 use highwater_scenario::{Timeline, history, library};
+use highwater_test_support::sample;
 
 type Ids = [u32; 6];
 
@@ -241,7 +242,7 @@ fn node_ids(ids: &[u32]) -> NodeIds {
 
 #[test]
 fn the_whole_library_is_told_and_explained_with_other_ids() {
-    for slug in library::slugs() {
+    for slug in sample(library::slugs()) {
         assert_renamed(slug, |ids| {
             let text = renumber(&library::text(slug).unwrap(), &node_ids(&ids)).expect(slug);
             let (run, mut kinds) = (play(&text, ""), BTreeSet::new());

@@ -1,5 +1,6 @@
 //! The questions of `highwater before`: their exit codes, and an answer that fits one screen.
 
+use highwater_test_support::sample;
 use std::fs;
 use std::path::PathBuf;
 use std::process::Output;
@@ -95,7 +96,7 @@ fn a_question_exits_with_0_only_if_the_answer_is_yes() {
 
 #[test]
 fn the_flags_give_the_same_answer_and_it_fits_one_screen() {
-    for (case, ..) in CASES {
+    for (case, ..) in sample(CASES) {
         for lang in ["en", "ko"] {
             let [new, released] = [command_form(case), released_form(case)]
                 .map(|form| text(&before(case, &format!("{form} --lang {lang}"))));

@@ -5,6 +5,7 @@ use highwater_explorer::kafka::{AnyOrder, Disturbance, Forbidden, Kafka, Setting
 use highwater_explorer::search::{Budget, FaultLimits, Status, Walk};
 use highwater_protocol::Generation;
 use highwater_protocol::control::UncleanElection;
+use highwater_test_support::sample;
 
 const QUESTIONS: [Forbidden; 4] = [
     Forbidden::AckedRecordLost,
@@ -43,25 +44,9 @@ fn settings(generation: Generation, replicas: u8, min_insync_replicas: u8) -> Se
 }
 
 #[test]
-fn two_faults_among_three_replicas_have_the_same_answer_in_every_generation() {
-    let (mut all, mut own) = (0, 0);
-    for generation in Generation::ALL {
-        for min in 1..=3 {
-            for question in QUESTIONS {
-                let faults = usual_budget(2).faults;
-                all += 1;
-                own += u32::from(agree(settings(generation, 3, min), question, faults));
-            }
-        }
-    }
-    // Where it has none, the other search must be asked; that should be seldom.
-    assert!(all * 9 / 10 <= own, "{own} of {all}");
-}
-
-#[test]
 fn unclean_elections_and_free_faults_change_nothing_about_it() {
     let free = usual_budget(1).faults.with_free(Disturbance::CLEAN_STOP);
-    for generation in Generation::ALL {
+    for generation in sample(Generation::ALL) {
         let settings = settings(generation, 3, 2);
         let unclean = Settings { unclean: UncleanElection::Enabled, ..settings };
         agree(unclean, Forbidden::AckedRecordLost, usual_budget(2).faults);
@@ -83,4 +68,24 @@ fn five_replicas_are_seen_whole() {
     let any = AnyOrder::new(kafka.expect("as above")).expect("it names nobody");
     let mut search = Walk::new(any, usual_budget(2));
     assert_eq!(search.run_to_answer(), Status::Exhausted);
+}
+
+mod large {
+    use super::*;
+
+    #[test]
+    fn two_faults_among_three_replicas_have_the_same_answer_in_every_generation() {
+        let (mut all, mut own) = (0, 0);
+        for generation in Generation::ALL {
+            for min in 1..=3 {
+                for question in QUESTIONS {
+                    let faults = usual_budget(2).faults;
+                    all += 1;
+                    own += u32::from(agree(settings(generation, 3, min), question, faults));
+                }
+            }
+        }
+        // Where it has none, the other search must be asked; that should be seldom.
+        assert!(all * 9 / 10 <= own, "{own} of {all}");
+    }
 }

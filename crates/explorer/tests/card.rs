@@ -56,14 +56,6 @@ fn every_figure_is_exact() {
     }
 }
 
-#[test]
-fn four_replicas_get_an_exact_figure_unless_the_state_limit_is_hit() {
-    let place = MapPlace::parse("elr false all 4 3").expect("valid settings");
-    let compute = |states| CardFigure::compute(place, CardQuestion::Lose, states).unwrap();
-    assert_eq!(compute(1_000).fewest, Fewest::AtMost(3));
-    assert!(default_card().contains(&compute(CardFigure::STATES)));
-}
-
 /// The schedules with more replicas are not searched here, but played as well.
 #[test]
 fn every_schedule_comes_to_its_verdict_in_the_engine() {
@@ -153,4 +145,16 @@ fn a_kind_that_is_free_counts_as_nothing() {
     assert_eq!((found.faults, found.steps.iter().filter(|step| step.is_fault).count()), (1, 1));
     let free = |text: &str| text.starts_with("lag") || text.starts_with("clean-stop");
     assert!(1 < found.steps.iter().filter(|step| free(&step.text)).count());
+}
+
+mod large {
+    use super::*;
+
+    #[test]
+    fn four_replicas_get_an_exact_figure_unless_the_state_limit_is_hit() {
+        let place = MapPlace::parse("elr false all 4 3").expect("valid settings");
+        let compute = |states| CardFigure::compute(place, CardQuestion::Lose, states).unwrap();
+        assert_eq!(compute(1_000).fewest, Fewest::AtMost(3));
+        assert!(default_card().contains(&compute(CardFigure::STATES)));
+    }
 }

@@ -140,22 +140,26 @@ fn what_was_seen_on_clusters_happens_here_step_by_step() {
     }
 }
 
-/// Whatever the search finds with an operator happens in the engine.
-#[test]
-fn counterexamples_with_an_operator_happen_in_the_engine() {
-    let mut found = 0;
-    for generation in Generation::ALL {
-        for question in Forbidden::ALL {
-            let usual = Settings::usual(generation);
-            let settings = Settings { replication_factor: 2, min_insync_replicas: 1, ..usual };
-            let budget = Budget { operations: operations(2), ..usual_budget(1) };
-            let kafka = Kafka::within(settings, question, &budget).expect("two replicas");
-            let mut search = Walk::new(kafka.clone(), budget);
-            if search.run_to_answer() == Status::Violated(0) {
-                check(&kafka, &search.violation(0).expect("it was reported").actions());
-                found += 1;
+mod large {
+    use super::*;
+
+    /// Whatever the search finds with an operator happens in the engine.
+    #[test]
+    fn counterexamples_with_an_operator_happen_in_the_engine() {
+        let mut found = 0;
+        for generation in Generation::ALL {
+            for question in Forbidden::ALL {
+                let usual = Settings::usual(generation);
+                let settings = Settings { replication_factor: 2, min_insync_replicas: 1, ..usual };
+                let budget = Budget { operations: operations(2), ..usual_budget(1) };
+                let kafka = Kafka::within(settings, question, &budget).expect("two replicas");
+                let mut search = Walk::new(kafka.clone(), budget);
+                if search.run_to_answer() == Status::Violated(0) {
+                    check(&kafka, &search.violation(0).expect("it was reported").actions());
+                    found += 1;
+                }
             }
         }
+        assert!(20 < found, "only {found}");
     }
-    assert!(20 < found, "only {found}");
 }

@@ -162,31 +162,35 @@ fn a_state_and_its_reduced_form_have_the_same_successors() {
     assert!(seeds * 300 < compared, "only {compared} transitions were compared");
 }
 
-#[test]
-fn threads_change_neither_the_answer_nor_the_counts() {
-    for text in [
-        "rf 4\nrecords 1\nfaults 2",
-        "rf 5\nstates 30000",
-        "rf 5\ndepth 7",
-        "rf 5\nmemory 2000000",
-        "generation hw\nlimit crash 1",
-        "generation elr\nfaults 1\ndeeds 2\nlimit power-cut 0",
-    ] {
-        let start = || KafkaSearch::new(&request(text)).unwrap();
-        let counts = |(answer, progress)| (answer, Progress { frontier: 0, ..progress });
-        let expected = counts(finish(start()));
-        for threads in [2, 5].into_iter().filter_map(NonZeroUsize::new) {
-            let mut search = start();
-            while search.run_parallel(10_000, threads).stage == Stage::Working {}
-            assert_eq!(counts(finish(search)), expected, "{text} on {threads} threads");
+mod large {
+    use super::*;
+
+    #[test]
+    fn threads_change_neither_the_answer_nor_the_counts() {
+        for text in [
+            "rf 4\nrecords 1\nfaults 2",
+            "rf 5\nstates 30000",
+            "rf 5\ndepth 7",
+            "rf 5\nmemory 2000000",
+            "generation hw\nlimit crash 1",
+            "generation elr\nfaults 1\ndeeds 2\nlimit power-cut 0",
+        ] {
+            let start = || KafkaSearch::new(&request(text)).unwrap();
+            let counts = |(answer, progress)| (answer, Progress { frontier: 0, ..progress });
+            let expected = counts(finish(start()));
+            for threads in [2, 5].into_iter().filter_map(NonZeroUsize::new) {
+                let mut search = start();
+                while search.run_parallel(10_000, threads).stage == Stage::Working {}
+                assert_eq!(counts(finish(search)), expected, "{text} on {threads} threads");
+            }
         }
     }
-}
 
-#[test]
-fn two_faults_on_five_replicas_are_exhausted_under_the_default_limits() {
-    let request = request("generation strict\nrf 5\nmin.insync.replicas 2\nfaults 2");
-    let (answer, progress) = finish(KafkaSearch::new(&request).unwrap());
-    assert!(matches!(answer, SearchAnswer::Exhausted { .. }), "{answer:?}");
-    assert_eq!(progress.distinct, 520_167);
+    #[test]
+    fn two_faults_on_five_replicas_are_exhausted_under_the_default_limits() {
+        let request = request("generation strict\nrf 5\nmin.insync.replicas 2\nfaults 2");
+        let (answer, progress) = finish(KafkaSearch::new(&request).unwrap());
+        assert!(matches!(answer, SearchAnswer::Exhausted { .. }), "{answer:?}");
+        assert_eq!(progress.distinct, 520_167);
+    }
 }

@@ -7,6 +7,7 @@ use highwater_explorer::kafka::{Disturbance, Forbidden, Kafka, Settings, Step, W
 use highwater_explorer::search::{Budget, FaultKind, FaultLimits, Model, Property, Status, Walk};
 use highwater_protocol::Generation;
 use highwater_protocol::control::UncleanElection;
+use highwater_test_support::sample;
 
 /// The same model, with whole worlds as its states: their bytes are a number in a list.
 struct Unreduced {
@@ -115,7 +116,7 @@ fn answers_beyond_the_first_violation_agree_too() {
         .with(Disturbance::BLACKOUT, 0)
         .with(Disturbance::POWER_CUT, 0)
         .with(Disturbance::RECONFIGURATION, 1);
-    for generation in Generation::ALL {
+    for generation in sample(Generation::ALL) {
         let settings = Settings { records: 1, ..two_replicas(generation) };
         check(settings, Forbidden::AckedRecordLost, gentle);
         check(settings, Forbidden::Diverged, gentle);
@@ -139,7 +140,7 @@ fn an_operator_changes_nothing_about_it() {
     let alone = Budget { operations, ..Budget::unlimited() };
     let one_crash = FaultLimits { total: 1, ..FaultLimits::NONE.with(Disturbance::CRASH, 1) };
     let mixed = Budget { faults: one_crash, ..alone };
-    for generation in Generation::ALL {
+    for generation in sample(Generation::ALL) {
         let settings = Settings { records: 1, ..two_replicas(generation) };
         let unclean = Settings { unclean: UncleanElection::Enabled, ..settings };
         for question in [Forbidden::AckedRecordLost, Forbidden::Diverged, Forbidden::Unrecoverable]

@@ -61,12 +61,6 @@ fn kip320_with_three_replicas_has_as_many_states_as_tlc_counts() {
 }
 
 #[test]
-fn kip320_with_logs_of_three_has_as_many_states_as_tlc_counts() {
-    let expected = Tlc::Holds { distinct: 4_093_531, levels: 31 };
-    check(Variant::Kip320, ReferenceInvariant::StrongIsr, [3, 3, 3, 2], expected);
-}
-
-#[test]
 fn a_trace_can_be_followed_by_hand() {
     let mut search = search(Variant::Hw, ReferenceInvariant::StrongIsr, [2, 2, 2, 2]);
     assert_eq!(search.run_to_answer(), Status::Violated(0));
@@ -88,4 +82,14 @@ fn names_lead_back_to_what_they_name() {
     }
     assert_eq!(Bounds::new(6, 1, 1, 1), None);
     assert_eq!(Bounds::new(1, 1, 1, 8), None);
+}
+
+mod large {
+    use super::*;
+
+    #[test]
+    fn kip320_with_logs_of_three_has_as_many_states_as_tlc_counts() {
+        let expected = Tlc::Holds { distinct: 4_093_531, levels: 31 };
+        check(Variant::Kip320, ReferenceInvariant::StrongIsr, [3, 3, 3, 2], expected);
+    }
 }

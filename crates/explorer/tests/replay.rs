@@ -199,7 +199,7 @@ fn random_schedules_with_an_operator_lead_to_the_same_states_in_the_engine() {
 }
 
 fn play_random_schedules(operator: Operator) {
-    let walks = 400;
+    let walks = highwater_test_support::seeds(400) as u64;
     let (mut taken, mut undecided) = (0, 0);
     for generation in Generation::ALL {
         for seed in 0..walks {

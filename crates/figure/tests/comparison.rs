@@ -87,34 +87,6 @@ fn has_cut(take: &Take) -> bool {
 }
 
 #[test]
-fn no_gain_is_claimed_between_runs_with_different_faults() {
-    let (mut different, mut gains, mut wrong) = (0, 0, Vec::new());
-    for slug in sample(library::slugs()) {
-        for position in POSITIONS {
-            let figure = moved(slug, &[position]);
-            let Some(comparison @ ComparedTakes { before, now, .. }) = figure.comparison() else {
-                continue;
-            };
-            assert_eq!(before.scenes().len(), now.scenes().len(), "{slug} {position}");
-            let all_stop = |take: &Take| {
-                take.timeline().last().brokers().iter().all(|it| stopped(take).contains(&it.id.0))
-            };
-            let is_same = has_cut(before) == has_cut(now)
-                && (stopped(before).len() == stopped(now).len()
-                    || all_stop(before) && all_stop(now));
-            let has_gain = result(comparison).contains("Gain:");
-            different += usize::from(!is_same);
-            gains += usize::from(has_gain);
-            if has_gain && !is_same {
-                wrong.push((slug, position));
-            }
-        }
-    }
-    assert_eq!(wrong, []);
-    assert!(different > at_least(50) && gains > at_least(300), "{different} {gains}");
-}
-
-#[test]
 fn the_starting_scenarios_stop_the_same_brokers_at_every_position() {
     let (slugs, mut report) = (starting_scenarios(), String::new());
     let mut restarts = 0;
@@ -286,5 +258,42 @@ fn runs_that_cannot_be_compared_have_no_cost_and_no_verdicts() {
         let (picture, said) = (result_picture(&figure), result(figure.comparison().unwrap()));
         assert!(said.contains("can’t be compared") && !said.contains("Cost:"), "{said}");
         assert!(!picture.contains(r#"y="17" text-anchor="end""#), "{slug}");
+    }
+}
+
+mod large {
+    use super::*;
+
+    #[test]
+    fn no_gain_is_claimed_between_runs_with_different_faults() {
+        let (mut different, mut gains, mut wrong) = (0, 0, Vec::new());
+        for slug in sample(library::slugs()) {
+            for position in POSITIONS {
+                let figure = moved(slug, &[position]);
+                let Some(comparison @ ComparedTakes { before, now, .. }) = figure.comparison()
+                else {
+                    continue;
+                };
+                assert_eq!(before.scenes().len(), now.scenes().len(), "{slug} {position}");
+                let all_stop = |take: &Take| {
+                    take.timeline()
+                        .last()
+                        .brokers()
+                        .iter()
+                        .all(|it| stopped(take).contains(&it.id.0))
+                };
+                let is_same = has_cut(before) == has_cut(now)
+                    && (stopped(before).len() == stopped(now).len()
+                        || all_stop(before) && all_stop(now));
+                let has_gain = result(comparison).contains("Gain:");
+                different += usize::from(!is_same);
+                gains += usize::from(has_gain);
+                if has_gain && !is_same {
+                    wrong.push((slug, position));
+                }
+            }
+        }
+        assert_eq!(wrong, []);
+        assert!(different > at_least(50) && gains > at_least(300), "{different} {gains}");
     }
 }

@@ -6,6 +6,7 @@ use highwater_scenario::Settings;
 use highwater_scenario::library;
 use highwater_scenario::model::Scenario;
 use highwater_scenario::settings::Setting;
+use highwater_test_support::sample;
 
 fn settings(text: &str) -> Settings {
     Settings::read(text).unwrap()
@@ -13,7 +14,7 @@ fn settings(text: &str) -> Settings {
 
 #[test]
 fn a_slider_keeps_the_selected_side_and_the_other_sliders() {
-    for text in library::slugs().map(|slug| library::text(slug).unwrap()) {
+    for text in sample(library::slugs()).into_iter().map(|slug| library::text(slug).unwrap()) {
         let mut figure = Figure::parse(&text, Settings::NONE).unwrap();
         figure.choose(1);
         let current = |figure: &Figure| {

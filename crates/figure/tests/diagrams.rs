@@ -9,6 +9,7 @@ use highwater_protocol::BrokerId;
 use highwater_protocol::node_ids::NodeIds;
 use highwater_scenario::Settings;
 use highwater_scenario::library;
+use highwater_test_support::sample;
 
 use crate::shapes;
 use crate::shapes::{defects, has_label, shapes};
@@ -79,7 +80,7 @@ fn check_scene(take: &Take, scene: usize) -> Vec<String> {
 
 fn check_library(replication_factor: Option<u8>) {
     let mut found = Vec::new();
-    for slug in library::slugs() {
+    for slug in sample(library::slugs()) {
         let figure = open(slug, replication_factor);
         for take in [figure.take().expect(slug)].into_iter().chain(figure.other()) {
             for scene in 0..take.scenes().len() {

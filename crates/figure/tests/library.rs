@@ -6,13 +6,14 @@ use highwater_figure::{Figure, Film, Palette, STYLE, Take};
 use highwater_messages::Lang;
 use highwater_scenario::condition::{Claim, Condition};
 use highwater_scenario::{Settings, Subject, judge, library};
+use highwater_test_support::{at_least, sample};
 
 const WIDE: PictureSize = PictureSize { width: 768, height: 262 };
 const NARROW: PictureSize = PictureSize { width: 318, height: 280 };
 
 /// Calls `look` for each side of each scenario.
 fn everywhere(look: impl Fn(&str, &Figure, &Take)) {
-    for slug in library::slugs() {
+    for slug in sample(library::slugs()) {
         let text = library::text(slug).expect("it is in the library");
         let mut figure = Figure::parse(&text, Settings::default()).expect("it can be read");
         for side in 0..figure.sides().len().max(1) {
@@ -143,7 +144,7 @@ fn the_question_beside_a_number_covers_no_other() {
             }
         }
     });
-    assert!(100 < asked.get(), "{}", asked.get());
+    assert!(at_least(100) < asked.get(), "{}", asked.get());
 }
 
 #[test]

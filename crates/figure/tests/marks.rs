@@ -8,6 +8,7 @@ use highwater_diagram::layout::Box4;
 use highwater_figure::{Figure, Take};
 use highwater_messages::Lang;
 use highwater_scenario::{Settings, library};
+use highwater_test_support::sample;
 use svgtypes::{SimplePathSegment, SimplifyingPathParser};
 
 use crate::shapes::{labels, overlap, shapes};
@@ -119,7 +120,7 @@ fn faults(take: &Take, scene: usize) -> Vec<String> {
 #[test]
 fn every_scene_has_its_marks_and_no_label_is_crossed_or_cut() {
     let mut found = Vec::new();
-    for slug in library::slugs() {
+    for slug in sample(library::slugs()) {
         let figure = Figure::parse(&library::text(slug).unwrap(), Settings::NONE).unwrap();
         for take in figure.take().into_iter().chain(figure.other()) {
             for scene in 0..take.scenes().len() {

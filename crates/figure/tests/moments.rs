@@ -10,6 +10,7 @@ use highwater_messages::Lang::En;
 use highwater_scenario::failures::Failure;
 use highwater_scenario::model::Scenario;
 use highwater_scenario::{Settings, library};
+use highwater_test_support::sample;
 
 const TWO_CRASHES: &str = "scenario playground\ncluster brokers=3 generation=elr\n\
     topic orders rf=3 min.insync.replicas=2\nconsume from 0\ntraffic 1/s\nuser-actions\nwait 2550ms\n\
@@ -41,7 +42,7 @@ fn a_released_scene_number_keeps_its_scene() {
     let figure = open(TWO_CRASHES, Division::Events);
     assert!(figure.result().is_none() && !figure.has_moments());
     assert_eq!(captions(&figure)[1], "Broker 2 crashed.");
-    for slug in library::slugs() {
+    for slug in sample(library::slugs()) {
         let [by_events, by_moments] = [Division::Events, Division::Moments]
             .map(|division| captions(&open(&library::text(slug).unwrap(), division)));
         assert_eq!(by_events, by_moments, "{slug}");

@@ -16,6 +16,7 @@ use highwater_scenario::own_cluster::ClusterChange;
 use highwater_scenario::sweep::Position;
 use highwater_scenario::{Direction, failures, library};
 use highwater_storyboard::result::availability;
+use highwater_test_support::{at_least, sample};
 
 use crate::intents::{crash, open};
 
@@ -67,7 +68,7 @@ fn replay(store: &mut Store) -> Vec<(String, u32)> {
 #[test]
 fn every_caption_of_the_library_stays_long_enough_to_be_read() {
     let mut count = 0;
-    for slug in library::slugs() {
+    for slug in sample(library::slugs()) {
         let mut store = open(slug, [MOTION]);
         for lang in [En, Ko] {
             store.apply(Intent::Language(lang));
@@ -86,7 +87,7 @@ fn every_caption_of_the_library_stays_long_enough_to_be_read() {
         }
         count += 1;
     }
-    assert!(count > 140, "{count}");
+    assert!(count > at_least(140), "{count}");
 }
 
 #[test]

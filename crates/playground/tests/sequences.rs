@@ -13,6 +13,7 @@ use highwater_protocol::BrokerId;
 use highwater_scenario::Direction;
 use highwater_scenario::failures::Failure;
 use highwater_scenario::own_cluster::ClusterChange;
+use highwater_test_support::{at_least, sample};
 
 use crate::intents::{crash, open, pictures, set};
 
@@ -52,34 +53,6 @@ fn offered(store: &Store) -> [Vec<Intent>; 5] {
 }
 
 #[test]
-fn after_random_menu_items_operations_and_settings_undo_returns_to_each_picture() {
-    let look = |store: &Store| (store.link().write_whole(), pictures(store));
-    let (mut undone, mut used) = (0, BTreeSet::new());
-    for seed in 0..8 {
-        let (mut random, mut store) = (oorandom::Rand32::new(seed), open(HEALTHY, []));
-        let mut earlier = Vec::new();
-        for _ in 0..25 {
-            let groups = offered(&store);
-            let group = random.rand_range(0..groups.len() as u32) as usize;
-            let index = random.rand_range(0..groups[group].len().max(1) as u32) as usize;
-            let Some(intent) = groups[group].get(index) else { continue };
-            earlier.push(look(&store));
-            store.apply(intent.clone());
-            used.insert(group);
-            assert!(!store.now().sentence.what.is_empty(), "seed {seed}, {intent:?}");
-        }
-        while store.can_undo() {
-            store.apply(Intent::Undo);
-            let now = look(&store);
-            let index = earlier.iter().rposition(|seen| *seen == now);
-            earlier.truncate(index.unwrap_or_else(|| panic!("seed {seed}: {now:?}")));
-            undone += 1;
-        }
-    }
-    assert!(undone > 100 && used.len() == 5, "{undone} changes, from {used:?}");
-}
-
-#[test]
 fn as_many_steps_back_as_forwards_show_what_was_there() {
     let look =
         |store: &Store| (store.position(), pictures(store), store.now().sentence.what.clone());
@@ -105,7 +78,7 @@ fn a_link_opens_each_scenario_with_the_run_that_is_pinned_for_it() {
     let lines = Vec::from_iter(include_str!("../../../scenarios/digests.txt").lines());
     let scenarios = lines.chunk_by(|a, b| a.split(' ').next() == b.split(' ').next());
     let mut count = 0;
-    for (index, runs) in scenarios.enumerate() {
+    for (index, runs) in sample(scenarios.enumerate()) {
         let line = runs[index % runs.len()];
         let [slug, generation, _, events] = Vec::from_iter(line.split(' '))[..] else {
             panic!("{line}")
@@ -115,7 +88,7 @@ fn a_link_opens_each_scenario_with_the_run_that_is_pinned_for_it() {
         assert_eq!(format!("{digest:016x}"), events, "{line}");
         count += 1;
     }
-    assert!(count > 140, "{count}");
+    assert!(count > at_least(140), "{count}");
 }
 
 #[test]
@@ -179,4 +152,36 @@ fn a_change_that_stops_writes_has_that_as_its_cost() {
     let intents = [crash(1), crash(2), Intent::SeekTime(20_000), set("rf=3")];
     let result = crate::intents::result(&open("playground?kafka=4.4&rf=5", intents));
     assert!(result.contains("Cost: writes stop until"), "{result}");
+}
+
+mod large {
+    use super::*;
+
+    #[test]
+    fn after_random_menu_items_operations_and_settings_undo_returns_to_each_picture() {
+        let look = |store: &Store| (store.link().write_whole(), pictures(store));
+        let (mut undone, mut used) = (0, BTreeSet::new());
+        for seed in 0..8 {
+            let (mut random, mut store) = (oorandom::Rand32::new(seed), open(HEALTHY, []));
+            let mut earlier = Vec::new();
+            for _ in 0..25 {
+                let groups = offered(&store);
+                let group = random.rand_range(0..groups.len() as u32) as usize;
+                let index = random.rand_range(0..groups[group].len().max(1) as u32) as usize;
+                let Some(intent) = groups[group].get(index) else { continue };
+                earlier.push(look(&store));
+                store.apply(intent.clone());
+                used.insert(group);
+                assert!(!store.now().sentence.what.is_empty(), "seed {seed}, {intent:?}");
+            }
+            while store.can_undo() {
+                store.apply(Intent::Undo);
+                let now = look(&store);
+                let index = earlier.iter().rposition(|seen| *seen == now);
+                earlier.truncate(index.unwrap_or_else(|| panic!("seed {seed}: {now:?}")));
+                undone += 1;
+            }
+        }
+        assert!(undone > 100 && used.len() == 5, "{undone} changes, from {used:?}");
+    }
 }

@@ -13,28 +13,6 @@ fn at(rf: u8, min_isr: u8, unclean: bool) -> Position {
 }
 
 #[test]
-fn replicas_a_minimum_and_clean_elections_each_prevent_losses() {
-    let positions = [
-        at(1, 1, false),
-        at(2, 1, false),
-        at(4, 1, false),
-        at(3, 1, false),
-        at(3, 2, false),
-        at(3, 1, true),
-    ];
-    let mut losses = [0; 6];
-    for number in 1..=300 {
-        let trials = play(&Incidents::default(), number, &positions, &Settings::NONE);
-        for (count, trial) in losses.iter_mut().zip(trials) {
-            assert!(!trial.is_undecided, "incident {number}");
-            *count += u32::from(trial.lost > 0);
-        }
-    }
-    let [one, two, four, min_1, min_2, unclean] = losses;
-    assert!(one > two && two > four && min_1 > min_2 && unclean > min_1, "{losses:?}");
-}
-
-#[test]
 fn an_incident_opens_as_the_run_that_was_counted() {
     let (incidents, position) = (Incidents { seed: 7, ..Incidents::default() }, at(2, 1, true));
     let mut losses = 0;
@@ -98,4 +76,30 @@ fn no_loss_in_a_sample_is_not_no_risk() {
     // The standard deviation is 10.05 s, and the standard error a tenth of that.
     let times = estimate(0, 0, 100);
     assert_eq!((times.without_writes, times.without_writes_margin), (20_000, 1_970));
+}
+
+mod large {
+    use super::*;
+
+    #[test]
+    fn replicas_a_minimum_and_clean_elections_each_prevent_losses() {
+        let positions = [
+            at(1, 1, false),
+            at(2, 1, false),
+            at(4, 1, false),
+            at(3, 1, false),
+            at(3, 2, false),
+            at(3, 1, true),
+        ];
+        let mut losses = [0; 6];
+        for number in 1..=300 {
+            let trials = play(&Incidents::default(), number, &positions, &Settings::NONE);
+            for (count, trial) in losses.iter_mut().zip(trials) {
+                assert!(!trial.is_undecided, "incident {number}");
+                *count += u32::from(trial.lost > 0);
+            }
+        }
+        let [one, two, four, min_1, min_2, unclean] = losses;
+        assert!(one > two && two > four && min_1 > min_2 && unclean > min_1, "{losses:?}");
+    }
 }

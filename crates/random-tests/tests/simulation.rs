@@ -12,7 +12,7 @@ use highwater_random_tests::{Faults, Property, Simulation, find_historical_bug};
 use highwater_scenario::Settings;
 use highwater_scenario::model::Scenario;
 use highwater_scenario::{Held, ScriptEnd, Timeline};
-use highwater_test_support::runs_all;
+use highwater_test_support::{runs_all, sample};
 use rayon::prelude::*;
 
 #[test]
@@ -112,36 +112,18 @@ fn play_in(generation: Generation, text: &str) -> Timeline {
 }
 
 #[test]
-fn kafka_0_10_truncates_an_acknowledged_record_that_kip_101_keeps() {
-    let text = find(Generation::Hw, Property::NoLoss, Faults::Survivable);
-    assert!(matches!(losses(&play(&text))[..], [LostBy::Removal(..), ..]), "{text}");
-    assert_eq!(losses(&play_in(Generation::Kip101, &text)), [], "{text}");
-}
-
-#[test]
 fn kafka_0_10_diverges_although_no_disk_loses_data() {
     let text = find(Generation::Hw, Property::NoDivergence, Faults::Survivable);
     assert!(play(&text).outcome().diverged, "{text}");
 }
 
-/// After two quick failovers a follower keeps another record than its leader. The leader acknowledges its own to an
-/// idempotent producer's retry, and then the follower is elected.
-#[test]
-fn kafka_0_11_diverges_and_loses_an_acknowledged_record_that_kip_279_keeps() {
-    let text = find(Generation::Kip101, Property::NoLoss, Faults::Failovers);
-    let (old, fixed) = (play(&text), play_in(Generation::Kip279, &text));
-    assert!(old.outcome().diverged, "{text}");
-    assert!(matches!(losses(&old)[..], [LostBy::NeverHad(_)]), "{text}");
-    assert!(!fixed.outcome().diverged, "{text}");
-    assert_eq!(losses(&fixed), [], "{text}");
-}
-
 #[test]
 fn what_was_found_stays_fixed() {
     let folder = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/regressions");
-    let files: Vec<_> = fs::read_dir(folder).expect(folder).flatten().collect();
+    let mut files: Vec<_> = fs::read_dir(folder).expect(folder).flatten().collect();
+    files.sort_by_key(fs::DirEntry::path);
     assert!(!files.is_empty());
-    files.par_iter().for_each(|file| {
+    sample(files).par_iter().for_each(|file| {
         let text = fs::read_to_string(file.path()).expect(folder);
         if let Err(found) = Simulation::default().replay(&text) {
             panic!("{found}");
@@ -152,6 +134,25 @@ fn what_was_found_stays_fixed() {
 
 mod large {
     use super::*;
+
+    /// After two quick failovers a follower keeps another record than its leader. The leader acknowledges its own to an
+    /// idempotent producer's retry, and then the follower is elected.
+    #[test]
+    fn kafka_0_11_diverges_and_loses_an_acknowledged_record_that_kip_279_keeps() {
+        let text = find(Generation::Kip101, Property::NoLoss, Faults::Failovers);
+        let (old, fixed) = (play(&text), play_in(Generation::Kip279, &text));
+        assert!(old.outcome().diverged, "{text}");
+        assert!(matches!(losses(&old)[..], [LostBy::NeverHad(_)]), "{text}");
+        assert!(!fixed.outcome().diverged, "{text}");
+        assert_eq!(losses(&fixed), [], "{text}");
+    }
+
+    #[test]
+    fn kafka_0_10_truncates_an_acknowledged_record_that_kip_101_keeps() {
+        let text = find(Generation::Hw, Property::NoLoss, Faults::Survivable);
+        assert!(matches!(losses(&play(&text))[..], [LostBy::Removal(..), ..]), "{text}");
+        assert_eq!(losses(&play_in(Generation::Kip101, &text)), [], "{text}");
+    }
 
     #[test]
     fn kafka_2_0_still_diverges() {

@@ -65,10 +65,11 @@ fn and_under_the_oldest_and_the_newest_kafka() {
 #[test]
 fn texts_with_fixed_numbers_reach_their_end() {
     let folder = concat!(env!("CARGO_MANIFEST_DIR"), "/../../stored-data/fdaeafd/scenarios");
+    let mut files = Vec::from_iter(std::fs::read_dir(folder).unwrap().map(|it| it.unwrap().path()));
+    files.sort();
     let mut deviated = 0;
-    for file in std::fs::read_dir(folder).unwrap() {
-        let scenario =
-            Scenario::parse(&std::fs::read_to_string(file.unwrap().path()).unwrap()).unwrap();
+    for file in sample(files) {
+        let scenario = Scenario::parse(&std::fs::read_to_string(file).unwrap()).unwrap();
         let slug = scenario.slug().to_owned();
         // These two stay down for 9 s and wait for a loss. Their release's session is 6 s, so the
         // follower leaves the ISR and fetches the record again.
@@ -91,7 +92,7 @@ fn texts_with_fixed_numbers_reach_their_end() {
             deviated += usize::from(run.completion() == Completion::Deviated);
         }
     }
-    assert!(deviated > 1_000, "{deviated}");
+    assert!(deviated > at_least(1_000), "{deviated}");
 }
 
 #[track_caller]

@@ -6,6 +6,7 @@ use highwater_protocol::Generation;
 use highwater_scenario::Settings;
 use highwater_scenario::model::Scenario;
 use highwater_scenario::{Action, Held, ScriptEnd, Timeline, conformance, library};
+use highwater_test_support::{at_least, sample};
 
 use crate::support::made_wrong;
 
@@ -202,7 +203,7 @@ fn slugs_are_unique_and_are_the_scenarios_own() {
 #[test]
 fn every_expectation_can_fail() {
     let mut count = 0;
-    for slug in library::slugs() {
+    for slug in sample(library::slugs()) {
         let scenario = load(slug);
         for (index, statement) in scenario.script().iter().enumerate() {
             let Action::Expect(condition) = &statement.action else { continue };
@@ -217,7 +218,7 @@ fn every_expectation_can_fail() {
             count += 1;
         }
     }
-    assert!(count >= 540, "{count}");
+    assert!(count >= at_least(540), "{count}");
 }
 
 /// What the catalog says of a record, by generation.

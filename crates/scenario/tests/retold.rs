@@ -9,6 +9,7 @@ use highwater_scenario::Settings;
 use highwater_scenario::model::Scenario;
 use highwater_scenario::retold::as_scenario;
 use highwater_scenario::{Timeline, library};
+use highwater_test_support::{at_least, sample};
 
 /// Every event in full, with its partition's name in place of the id.
 fn named_events(run: &Timeline) -> Vec<String> {
@@ -24,7 +25,7 @@ fn named_events(run: &Timeline) -> Vec<String> {
 #[test]
 fn a_run_is_told_as_a_text_that_does_the_same() {
     let mut told = 0;
-    for slug in library::slugs() {
+    for slug in sample(library::slugs()) {
         let scenario = Rc::new(library::scenario(slug).expect("it is in the library"));
         for generation in Generation::ALL {
             let settings = Settings::of_generation(generation);
@@ -64,5 +65,5 @@ fn a_run_is_told_as_a_text_that_does_the_same() {
             }
         }
     }
-    assert!(300 < told, "{told}");
+    assert!(at_least(300) < told, "{told}");
 }

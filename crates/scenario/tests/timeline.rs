@@ -13,6 +13,7 @@ use highwater_scenario::Settings;
 use highwater_scenario::differences::{BatchFate, Change, Difference, differences};
 use highwater_scenario::model::Scenario;
 use highwater_scenario::{BranchId, Direction, FrameCause, ScriptEnd, Timeline, library};
+use highwater_test_support::sample;
 use proptest::prelude::*;
 
 use crate::commands::{any_command, any_group};
@@ -72,7 +73,7 @@ fn check_every_position(timeline: &Timeline) {
 
 #[test]
 fn any_position_of_the_library_is_the_state_that_was_there() {
-    for slug in library::slugs() {
+    for slug in sample(library::slugs()) {
         for generation in [Generation::Hw, Generation::Kip320, Generation::Elr] {
             check_every_position(&timeline(slug, Settings::of_generation(generation)));
         }

@@ -174,66 +174,6 @@ fn a_user_who_sees_no_topic_does_not_replace_the_file() {
     }
 }
 
-#[test]
-fn stale_metadata_is_noticed() {
-    use super::recording::Recording;
-    // These answers are from a later moment than the others.
-    let mixed = |name: &str, later: &str, is_later: fn(&Request) -> bool| {
-        let later = Recording::load(later);
-        replay(
-            name,
-            move |request, reply| if is_later(request) { later.reply(request) } else { reply },
-        )
-    };
-    assert_restart(
-        &mixed("4.4-healthy", "4.4-broker-down", |it| it.key == DESCRIBE_QUORUM),
-        1,
-        "behind the controller quorum",
-    );
-    assert_restart(
-        &mixed("2.8-healthy", "2.8-broker-down", |it| it.key == METADATA && it.node == 1),
-        1,
-        "differed",
-    );
-    let silent =
-        replay(
-            "4.4-healthy",
-            |it, reply| if it.key == DESCRIBE_QUORUM { Reply::Silence } else { reply },
-        );
-    assert_restart(&silent, 1, "quorum could not be read (timed out)");
-}
-
-#[test]
-fn unreachable_brokers_count_as_down_except_behind_a_tunnel() {
-    let without = |name, is_closed: fn(i32) -> bool| {
-        replay(name, move |it, reply| {
-            if it.key == API_VERSIONS && is_closed(it.node) {
-                Reply::Raw(Vec::new())
-            } else {
-                reply
-            }
-        })
-    };
-    assert_restart(&without("3.9-healthy", |node| node == 3), 1, "Broker 3 did not answer");
-    assert_restart(&without("3.9-healthy", |node| node != 1), 1, "did not reach (2, 3, 4)");
-
-    let tunnel = |later: i64| {
-        let is_repeated = AtomicBool::new(false);
-        replay("3.9-healthy", move |it, reply| match (it.key, reply) {
-            (API_VERSIONS, _) if it.node != 1 => Reply::Raw(Vec::new()),
-            (DESCRIBE_QUORUM, Reply::Response(bytes))
-                if is_repeated.swap(true, Ordering::Relaxed) =>
-            {
-                Reply::Response(with_later_fetches(bytes, it.version, later))
-            }
-            (_, reply) => reply,
-        })
-    };
-    assert_restart(&tunnel(1_200), 0, "are assumed to have the same");
-    // The leader can hold a crashed broker's last request for this long.
-    assert_restart(&tunnel(500), 1, "did not reach (2, 3, 4)");
-}
-
 fn with_later_fetches(response: Vec<u8>, version: i16, millis: i64) -> Vec<u8> {
     let mut rest = Bytes::from(response);
     // The header's empty list of tagged fields.
@@ -364,5 +304,69 @@ fn a_nearly_full_disk_a_failed_directory_and_a_forgotten_throttle_are_named() {
             requests.iter().any(|request| String::from_utf8_lossy(&request.body).contains(name)),
             "{name}"
         );
+    }
+}
+
+mod large {
+    use super::*;
+
+    #[test]
+    fn unreachable_brokers_count_as_down_except_behind_a_tunnel() {
+        let without = |name, is_closed: fn(i32) -> bool| {
+            replay(name, move |it, reply| {
+                if it.key == API_VERSIONS && is_closed(it.node) {
+                    Reply::Raw(Vec::new())
+                } else {
+                    reply
+                }
+            })
+        };
+        assert_restart(&without("3.9-healthy", |node| node == 3), 1, "Broker 3 did not answer");
+        assert_restart(&without("3.9-healthy", |node| node != 1), 1, "did not reach (2, 3, 4)");
+
+        let tunnel = |later: i64| {
+            let is_repeated = AtomicBool::new(false);
+            replay("3.9-healthy", move |it, reply| match (it.key, reply) {
+                (API_VERSIONS, _) if it.node != 1 => Reply::Raw(Vec::new()),
+                (DESCRIBE_QUORUM, Reply::Response(bytes))
+                    if is_repeated.swap(true, Ordering::Relaxed) =>
+                {
+                    Reply::Response(with_later_fetches(bytes, it.version, later))
+                }
+                (_, reply) => reply,
+            })
+        };
+        assert_restart(&tunnel(1_200), 0, "are assumed to have the same");
+        // The leader can hold a crashed broker's last request for this long.
+        assert_restart(&tunnel(500), 1, "did not reach (2, 3, 4)");
+    }
+
+    #[test]
+    fn stale_metadata_is_noticed() {
+        use super::recording::Recording;
+        // These answers are from a later moment than the others.
+        let mixed = |name: &str, later: &str, is_later: fn(&Request) -> bool| {
+            let later = Recording::load(later);
+            replay(
+                name,
+                move |request, reply| if is_later(request) { later.reply(request) } else { reply },
+            )
+        };
+        assert_restart(
+            &mixed("4.4-healthy", "4.4-broker-down", |it| it.key == DESCRIBE_QUORUM),
+            1,
+            "behind the controller quorum",
+        );
+        assert_restart(
+            &mixed("2.8-healthy", "2.8-broker-down", |it| it.key == METADATA && it.node == 1),
+            1,
+            "differed",
+        );
+        let silent =
+            replay(
+                "4.4-healthy",
+                |it, reply| if it.key == DESCRIBE_QUORUM { Reply::Silence } else { reply },
+            );
+        assert_restart(&silent, 1, "quorum could not be read (timed out)");
     }
 }

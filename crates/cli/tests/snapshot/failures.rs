@@ -1,5 +1,6 @@
 //! Wrong ports, timeouts and damaged responses.
 
+use highwater_test_support::sample;
 use std::io::Write;
 use std::net::TcpListener;
 
@@ -74,19 +75,6 @@ fn a_damaged_response_is_an_error() {
     }
 }
 
-/// Each run changes one byte of the responses to one kind of request.
-#[test]
-fn no_changed_byte_causes_a_panic() {
-    let clusters = Damaged::start();
-    let fails = |seed: &u8| {
-        let [.., high, low, kind, value] =
-            (u64::from(*seed).wrapping_mul(0x9e37_79b9_7f4a_7c15) >> 20).to_be_bytes();
-        !clusters.any(&[*seed, high, low, kind, value])
-    };
-    let errors = (0..80).filter(fails).count();
-    assert!((5..75).contains(&errors), "{errors}");
-}
-
 #[test]
 fn a_store_that_is_cut_short_is_an_error() {
     let copy = std::path::PathBuf::from(file(""));
@@ -110,7 +98,7 @@ fn a_damaged_length_in_a_jks_store_is_an_error() {
     let copy = std::path::PathBuf::from(file(""));
     let bytes = std::fs::read(format!("{FOLDER}/stores/client.jks")).unwrap();
     let damaged = |at: usize| [&bytes[..at], &[!bytes[at]], &bytes[at + 1..]].concat();
-    for at in 4..bytes.len() {
+    for at in sample(4..bytes.len()) {
         assert_eq!(any_config::any(&damaged(at), &copy)[1..], [false; 2], "{at}");
     }
     // The number of certificates is before the first one's type. Without a password, no digest is checked.
@@ -140,5 +128,22 @@ fn the_output_replaces_neither_the_properties_nor_a_store() {
         ]);
         assert!(code == 2 && errors.contains("would overwrite it"), "{errors}");
         assert_eq!(std::fs::read_to_string(out).unwrap(), content);
+    }
+}
+
+mod large {
+    use super::*;
+
+    /// Each run changes one byte of the responses to one kind of request.
+    #[test]
+    fn no_changed_byte_causes_a_panic() {
+        let clusters = Damaged::start();
+        let fails = |seed: &u8| {
+            let [.., high, low, kind, value] =
+                (u64::from(*seed).wrapping_mul(0x9e37_79b9_7f4a_7c15) >> 20).to_be_bytes();
+            !clusters.any(&[*seed, high, low, kind, value])
+        };
+        let errors = (0..80).filter(fails).count();
+        assert!((5..75).contains(&errors), "{errors}");
     }
 }

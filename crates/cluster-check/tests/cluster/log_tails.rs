@@ -1,5 +1,6 @@
 //! Logs that begin inside a message. `healthy.json` was taken on 2026-12-28 at 10:25:38 UTC.
 
+use highwater_test_support::sample;
 use serde_json::json;
 
 use super::understood::{file, restart};
@@ -64,7 +65,7 @@ fn assert_passes(description: &str, tail: &str, passes: bool) {
 
 #[test]
 fn a_tail_can_begin_on_any_line_of_a_routine_message() {
-    for prefix in PREFIXES {
+    for prefix in sample(PREFIXES) {
         for message in [BROKER, CLIENT, CLEANER] {
             for tail in tails(&log(prefix, NEW, message)) {
                 assert_passes("healthy.txt", tail, true);
@@ -139,7 +140,7 @@ fn what_remains_of_a_fault_is_not_hidden() {
     let shrink = "INFO [Partition orders-0 broker=1] Shrinking ISR from 1,2,3 to 1,2. Out of sync replicas: 3. (kafka.cluster.Partition)";
     for (message, last_sign) in [(shrink, " 3. ("), (TRACE, "3 more")] {
         let log = log("", NEW, message);
-        for start in 0..=log.find(last_sign).unwrap() {
+        for start in sample(0..=log.find(last_sign).unwrap()) {
             assert!(!restart(&file("healthy.json"), &log[start..]).passes, "{}", &log[start..]);
         }
     }

@@ -40,19 +40,6 @@ fn a_snapshot_at_the_end_dates_the_lines_before_it() {
     assert!(said.contains("(all.txt, line 1002)"), "{said}");
 }
 
-#[test]
-fn a_large_log_can_begin_inside_a_message() {
-    let settings =
-        "\tnode.id = 1\n\tunclean.leader.election.enable = false\n (kafka.server.KafkaConfig)\n";
-    for (start, expected) in
-        [(settings, "can be restarted"), ("\tat a.B.c(B.java:1)\n", "Line 1 was not understood")]
-    {
-        let log = (start.to_owned() + &routine()).into_bytes();
-        let said = headline(&[Input::new("", &file("healthy.txt")), Input::streamed("a", &log)]);
-        assert!(said.contains(expected), "{said}");
-    }
-}
-
 /// A file that is emptied once so many bytes have been read.
 #[derive(Debug)]
 struct Rotated {
@@ -83,25 +70,6 @@ fn a_log_that_is_truncated_in_either_pass_is_an_error() {
 }
 
 #[test]
-fn a_file_that_can_not_be_streamed_is_refused_with_its_cause() {
-    let properties = "node.id=1\nmin.insync.replicas=2\n".to_owned() + &routine();
-    let logged = routine()
-        + "[2026-12-28 10:30:00,000] INFO KafkaConfig values:\n\tprocess.roles = [broker]\n"
-        + &shrink("10:30:00");
-    for (bytes, expected) in [
-        (&b"\x1f\x8b\x08\0"[..], "Decompress"),
-        (properties.as_bytes(), "at most 4 MiB"),
-        (logged.as_bytes(), "shrinks the ISR"),
-    ] {
-        let said = headline(&[
-            Input::new("", &file("healthy.json")),
-            Input::streamed("a", &bytes.to_vec()),
-        ]);
-        assert!(said.contains(expected), "{said}");
-    }
-}
-
-#[test]
 fn a_flood_of_short_lines_is_refused_before_its_end_is_read() {
     let bytes = (shrink("10:30:00") + &"abc\n".repeat(MAX_BYTES)).into_bytes();
     let flood = Rotated { bytes, after: 2 * MAX_BYTES, read: 0.into() };
@@ -110,4 +78,41 @@ fn a_flood_of_short_lines_is_refused_before_its_end_is_read() {
         said.starts_with("a.txt: line 1") && said.contains("more than 1,000,000 lines"),
         "{said}"
     );
+}
+
+mod large {
+    use super::*;
+
+    #[test]
+    fn a_file_that_can_not_be_streamed_is_refused_with_its_cause() {
+        let properties = "node.id=1\nmin.insync.replicas=2\n".to_owned() + &routine();
+        let logged = routine()
+            + "[2026-12-28 10:30:00,000] INFO KafkaConfig values:\n\tprocess.roles = [broker]\n"
+            + &shrink("10:30:00");
+        for (bytes, expected) in [
+            (&b"\x1f\x8b\x08\0"[..], "Decompress"),
+            (properties.as_bytes(), "at most 4 MiB"),
+            (logged.as_bytes(), "shrinks the ISR"),
+        ] {
+            let said = headline(&[
+                Input::new("", &file("healthy.json")),
+                Input::streamed("a", &bytes.to_vec()),
+            ]);
+            assert!(said.contains(expected), "{said}");
+        }
+    }
+
+    #[test]
+    fn a_large_log_can_begin_inside_a_message() {
+        let settings = "\tnode.id = 1\n\tunclean.leader.election.enable = false\n (kafka.server.KafkaConfig)\n";
+        for (start, expected) in [
+            (settings, "can be restarted"),
+            ("\tat a.B.c(B.java:1)\n", "Line 1 was not understood"),
+        ] {
+            let log = (start.to_owned() + &routine()).into_bytes();
+            let said =
+                headline(&[Input::new("", &file("healthy.txt")), Input::streamed("a", &log)]);
+            assert!(said.contains(expected), "{said}");
+        }
+    }
 }

@@ -69,17 +69,21 @@ fn a_healthy_cluster_with_room_passes() {
     failures.assert_none();
 }
 
-/// This test is about the default seeds, so it ignores `GENERATED_SEEDS`.
-#[test]
-fn every_kind_of_fault_does_harm_in_some_seed() {
-    let mut harmless = BTreeSet::from_iter(Fault::ALL.iter().copied());
-    harmless.remove(&Fault::Healthy);
-    for case in (0..SEEDS).map(Case::generate) {
-        if harmless.contains(&case.fault)
-            && play(&case, &History::of(&case).current, None).harm.is_some()
-        {
-            harmless.remove(&case.fault);
+mod large {
+    use super::*;
+
+    /// This test is about the default seeds, so it ignores `GENERATED_SEEDS`.
+    #[test]
+    fn every_kind_of_fault_does_harm_in_some_seed() {
+        let mut harmless = BTreeSet::from_iter(Fault::ALL.iter().copied());
+        harmless.remove(&Fault::Healthy);
+        for case in (0..SEEDS).map(Case::generate) {
+            if harmless.contains(&case.fault)
+                && play(&case, &History::of(&case).current, None).harm.is_some()
+            {
+                harmless.remove(&case.fault);
+            }
         }
+        assert!(harmless.is_empty(), "no harm came from {harmless:?}");
     }
-    assert!(harmless.is_empty(), "no harm came from {harmless:?}");
 }

@@ -4,9 +4,11 @@ use std::ops::Range;
 
 use highwater_protocol::control::random::{MockRandom, RandomSource};
 
-/// The range in `GENERATED_SEEDS`, or else the first `count` seeds.
+/// The range in `GENERATED_SEEDS`, or else the first `count` seeds or a sample of them.
 pub(super) fn seeds(count: usize) -> Range<usize> {
-    let Ok(range) = std::env::var("GENERATED_SEEDS") else { return 0..count };
+    let Ok(range) = std::env::var("GENERATED_SEEDS") else {
+        return 0..highwater_test_support::seeds(count);
+    };
     let (start, end) = range.split_once("..").expect("a range such as 1000..5000");
     start.parse().expect("a first seed")..end.parse().expect("an end of the seeds")
 }

@@ -10,6 +10,7 @@ use highwater_cluster_input::paste::Doubt;
 use highwater_cluster_input::paste::inventory::{
     BrokerFact, ClusterFact, Inventory, PartitionFact, TopicFact,
 };
+use highwater_test_support::sample;
 
 use super::answer::Answer;
 use super::case::Case;
@@ -133,7 +134,7 @@ fn every_source_of_a_fact_gives_the_answer_of_a_snapshot() {
     for &kind in Kind::ALL {
         let cells = kind.cells();
         assert!(!cells.is_empty(), "{kind:?}");
-        for cell in cells {
+        for cell in sample(cells) {
             if !check_cell(kind, &cell, &mut failures) {
                 empty.push((kind, cell.format, cell.source));
             }

@@ -14,6 +14,7 @@ use highwater_lab::{compare, engine, page};
 use highwater_scenario::Settings;
 use highwater_scenario::model::Scenario;
 use highwater_scenario::{Held, ScriptEnd, Timeline, library};
+use highwater_test_support::sample;
 
 /// The recordings of the project, or those in `HIGHWATER_RECORDINGS`.
 fn recordings() -> Vec<PathBuf> {
@@ -99,7 +100,7 @@ fn a_page_shows_the_newest_recording_beside_the_engine() {
 /// What a cluster is given to play is the very run that a reader sees.
 #[test]
 fn a_resolved_script_plays_the_same_run() {
-    for slug in library::slugs() {
+    for slug in sample(library::slugs()) {
         let scenario = Rc::new(library::scenario(slug).expect(slug));
         for settings in ["", "rf=1&min=1", "rf=2&unclean=on", "rf=5&min=3&acks=1"] {
             let overrides = Settings::read(settings).expect(settings);

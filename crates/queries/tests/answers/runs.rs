@@ -6,6 +6,7 @@ use highwater_protocol::Generation;
 use highwater_scenario::Settings;
 use highwater_scenario::model::Scenario;
 use highwater_scenario::{Timeline, conformance, library};
+use highwater_test_support::sample;
 
 pub(crate) fn of(slug: &str, generation: Generation) -> Timeline {
     let scenario = library::scenario(slug).or_else(|| conformance::scenario(slug));
@@ -22,7 +23,7 @@ pub(crate) fn all(generation: Generation) -> impl Iterator<Item = (String, Timel
     let known = library::slugs().filter_map(|slug| Some((slug, library::scenario(slug)?)));
     let known = known
         .chain(conformance::slugs().filter_map(|slug| Some((slug, conformance::scenario(slug)?))));
-    known.map(move |(slug, scenario)| {
+    sample(known).into_iter().map(move |(slug, scenario)| {
         (format!("{slug} under {generation}"), play(scenario, generation))
     })
 }

@@ -240,29 +240,6 @@ fn every_state_of_the_library_can_be_asked() {
 }
 
 #[test]
-fn windows_of_the_library_cost_few_steps() {
-    everywhere(|name, timeline| {
-        let found = windows(timeline);
-        // This long run has a quorum and four replicas, which each trial restarts in several orders.
-        let limit = if name.starts_with("sites-cut-then-lost") { found.steps_max } else { 400_000 };
-        if timeline.last().has_sizes() {
-            // Minutes of traffic have too many positions, so the search can end at its limit, and then says so.
-            assert!(found.until == timeline.len() || found.steps_max <= found.steps, "{name}");
-            assert!(found.steps < 2 * found.steps_max, "{name}: {}", found.steps);
-        } else {
-            assert!(found.steps < limit, "{name}: {}", found.steps);
-            assert_eq!(found.until, timeline.len(), "{name}");
-        }
-        for pair in found.ranges.windows(2) {
-            assert!(pair[0].1 < pair[1].0, "{name}: {pair:?}");
-        }
-        assert!(found.ranges.iter().all(|(from, to)| from <= to && *to <= timeline.len()));
-        whole(name, at(timeline, 0), |moment| tell_windows(moment, &found));
-    });
-    assert!(!library::ENTRIES.is_empty());
-}
-
-#[test]
 fn an_answer_reads_well() {
     let timeline = run("kip101-loss", Generation::Hw);
     let position = before(&timeline, &Command::Stop(BrokerId(1), Stop::Crash));
@@ -375,4 +352,32 @@ fn a_trial_waits_for_a_copy_of_hours() {
     let timeline = run("second-disk-in-rebuild", Generation::Elr);
     let trial = Trial::without_fault(&timeline.state_at(timeline.position_at(40_000)));
     assert!(trial.rested && trial.end.now() > 10_000_000);
+}
+
+mod large {
+    use super::*;
+
+    #[test]
+    fn windows_of_the_library_cost_few_steps() {
+        everywhere(|name, timeline| {
+            let found = windows(timeline);
+            // This long run has a quorum and four replicas, which each trial restarts in several orders.
+            let limit =
+                if name.starts_with("sites-cut-then-lost") { found.steps_max } else { 400_000 };
+            if timeline.last().has_sizes() {
+                // Minutes of traffic have too many positions, so the search can end at its limit, and then says so.
+                assert!(found.until == timeline.len() || found.steps_max <= found.steps, "{name}");
+                assert!(found.steps < 2 * found.steps_max, "{name}: {}", found.steps);
+            } else {
+                assert!(found.steps < limit, "{name}: {}", found.steps);
+                assert_eq!(found.until, timeline.len(), "{name}");
+            }
+            for pair in found.ranges.windows(2) {
+                assert!(pair[0].1 < pair[1].0, "{name}: {pair:?}");
+            }
+            assert!(found.ranges.iter().all(|(from, to)| from <= to && *to <= timeline.len()));
+            whole(name, at(timeline, 0), |moment| tell_windows(moment, &found));
+        });
+        assert!(!library::ENTRIES.is_empty());
+    }
 }

@@ -162,27 +162,6 @@ fn what_is_not_there_is_none() {
 }
 
 #[test]
-fn everything_of_the_library_can_be_inspected() {
-    everywhere(|name, timeline| {
-        for position in positions(timeline) {
-            let moment = at(timeline, position);
-            whole(name, moment, |moment| inspect(moment, "cluster").expect("a cluster"));
-            for broker in timeline.last().brokers() {
-                let mark = Mark::Broker(broker.id.0).name(timeline.model().node_ids());
-                whole(name, moment, |moment| inspect(moment, &mark).expect("a broker"));
-                for partition in broker.replicas.keys() {
-                    let mark = Mark::EpochCache { broker: broker.id.0, partition: partition.0 };
-                    if timeline.state_at(position).replica(broker.id, *partition).is_some() {
-                        let mark = mark.name(timeline.model().node_ids());
-                        whole(name, moment, |moment| inspect(moment, &mark).expect("a cache"));
-                    }
-                }
-            }
-        }
-    });
-}
-
-#[test]
 fn a_broker_reads_well() {
     let timeline = run("kip101-loss", Generation::Kip320);
     let position = when(&timeline, |fact| matches!(fact, Fact::Appended { .. }));
@@ -421,4 +400,29 @@ fn the_cluster_reads_well() {
         say ko "브로커 2가 리더가 되어 세 레플리카에 m이 모두 돌아왔습니다. ELR은 4.1부터 새 클러스터에 활성화돼 있습니다."
         say en "Broker 2 becomes the leader, and all three replicas have m again. ELR is on in new clusters since 4.1."
     "#]].assert_eq(&plain::write(&asked(&timeline, timeline.len() / 2, "cluster")));
+}
+
+mod large {
+    use super::*;
+
+    #[test]
+    fn everything_of_the_library_can_be_inspected() {
+        everywhere(|name, timeline| {
+            for position in positions(timeline) {
+                let moment = at(timeline, position);
+                whole(name, moment, |moment| inspect(moment, "cluster").expect("a cluster"));
+                for broker in timeline.last().brokers() {
+                    let mark = Mark::Broker(broker.id.0).name(timeline.model().node_ids());
+                    whole(name, moment, |moment| inspect(moment, &mark).expect("a broker"));
+                    for partition in broker.replicas.keys() {
+                        let mark = Mark::EpochCache { broker: broker.id.0, partition: partition.0 };
+                        if timeline.state_at(position).replica(broker.id, *partition).is_some() {
+                            let mark = mark.name(timeline.model().node_ids());
+                            whole(name, moment, |moment| inspect(moment, &mark).expect("a cache"));
+                        }
+                    }
+                }
+            }
+        });
+    }
 }

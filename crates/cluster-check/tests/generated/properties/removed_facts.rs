@@ -117,5 +117,5 @@ fn removing_a_fact_never_turns_a_no_into_a_yes() {
     }
     failures.assert_none();
     let expected = seeds(4 * Fault::ALL.len()).len() / Fault::ALL.len() * 200;
-    assert!(removed >= expected, "only {removed} facts were removed");
+    assert!(removed >= expected.max(1), "only {removed} facts were removed");
 }
