@@ -107,23 +107,30 @@ fn for_each_case(check: impl Fn(&Case) -> Result<(), String> + Sync) {
 }
 
 #[test]
-fn a_load_gets_the_same_assessment_in_records_and_in_bytes() {
+fn a_load_keeps_to_its_network_has_one_result_for_each_write_and_is_judged_alike_in_either_unit() {
     for_each_case(|case| {
-        let [records, bytes] =
-            [case.in_records(), case.in_bytes()].map(|script| Assessment::of(&play(&script)));
-        let differs = |measure: &&Measure| {
-            let (count, size) = (records.number(**measure), bytes.number(**measure));
-            let is_same =
-                count == size || (count * case.record_size).abs_diff(size) <= case.record_size;
-            // The lag of traffic in records is in records already.
-            **measure != Measure::LagRecords
-                && (records.harm(**measure) != bytes.harm(**measure) || !is_same)
-        };
-        match Vec::from_iter(Measure::ALL.iter().filter(differs)) {
-            measures if measures.is_empty() && records.status() == bytes.status() => Ok(()),
-            measures => Err(format!("{measures:?}")),
-        }
+        let run = play(&case.in_bytes());
+        check_capacity(case, &run)?;
+        check_results(case, &run)?;
+        check_units(case, &run)
     });
+}
+
+/// The load gets the same assessment in records and in bytes.
+fn check_units(case: &Case, run: &Timeline) -> Result<(), String> {
+    let (records, bytes) = (Assessment::of(&play(&case.in_records())), Assessment::of(run));
+    let differs = |measure: &&Measure| {
+        let (count, size) = (records.number(**measure), bytes.number(**measure));
+        let is_same =
+            count == size || (count * case.record_size).abs_diff(size) <= case.record_size;
+        // The lag of traffic in records is in records already.
+        **measure != Measure::LagRecords
+            && (records.harm(**measure) != bytes.harm(**measure) || !is_same)
+    };
+    match Vec::from_iter(Measure::ALL.iter().filter(differs)) {
+        measures if measures.is_empty() && records.status() == bytes.status() => Ok(()),
+        measures => Err(format!("{measures:?} differ in records")),
+    }
 }
 
 /// The bytes that each broker has stored, followed by those that all brokers have sent to followers and to the group.
@@ -136,6 +143,7 @@ fn moved_bytes(run: &Timeline, position: usize) -> (Vec<u64>, u64) {
     (stored.collect(), bytes.replicated + processed)
 }
 
+/// No broker receives or sends more than its network allows.
 fn check_capacity(case: &Case, run: &Timeline) -> Result<(), String> {
     let positions = run.executed().iter().map(|line| line.position);
     let states = Vec::from_iter(
@@ -160,29 +168,22 @@ fn check_capacity(case: &Case, run: &Timeline) -> Result<(), String> {
     Ok(())
 }
 
-#[test]
-fn no_broker_receives_or_sends_more_than_its_network_allows() {
-    for_each_case(|case| check_capacity(case, &play(&case.in_bytes())));
-}
-
-#[test]
-fn every_offered_write_has_exactly_one_result() {
-    for_each_case(|case| {
-        let state = play(&case.in_bytes()).last().clone();
-        let bytes = RunOutcome::of_records(&state).bytes.expect("it has sizes");
-        let shortfall = state.traffic().shortfall();
-        let counted = bytes.acknowledged
-            + bytes.rejected
-            + bytes.unknown
-            + shortfall.expired
-            + shortfall.timed_out
-            + shortfall.never_sent;
-        let offered = case.byte_rate() * state.now() / 1_000;
-        // A simulated record stands for the second that it begins, and a share can be left to the next one.
-        if counted.abs_diff(offered) <= 2 * case.byte_rate() {
-            Ok(())
-        } else {
-            Err(format!("{counted} of {offered}"))
-        }
-    });
+/// Every offered write has exactly one result.
+fn check_results(case: &Case, run: &Timeline) -> Result<(), String> {
+    let state = run.last();
+    let bytes = RunOutcome::of_records(state).bytes.expect("it has sizes");
+    let shortfall = state.traffic().shortfall();
+    let counted = bytes.acknowledged
+        + bytes.rejected
+        + bytes.unknown
+        + shortfall.expired
+        + shortfall.timed_out
+        + shortfall.never_sent;
+    let offered = case.byte_rate() * state.now() / 1_000;
+    // A simulated record stands for the second that it begins, and a share can be left to the next one.
+    if counted.abs_diff(offered) <= 2 * case.byte_rate() {
+        Ok(())
+    } else {
+        Err(format!("{counted} of {offered} bytes have a result"))
+    }
 }

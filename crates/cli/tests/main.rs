@@ -32,3 +32,6 @@ mod states;
 mod stored_data;
 mod terminal;
 mod words;
+
+#[global_allocator]
+static ALLOCATOR: mimalloc::MiMalloc = mimalloc::MiMalloc;

@@ -3,3 +3,6 @@
 mod cluster;
 mod files;
 mod generated;
+
+#[global_allocator]
+static ALLOCATOR: mimalloc::MiMalloc = mimalloc::MiMalloc;

@@ -14,3 +14,6 @@ mod sequence;
 mod shapes;
 mod shown;
 mod warnings;
+
+#[global_allocator]
+static ALLOCATOR: mimalloc::MiMalloc = mimalloc::MiMalloc;

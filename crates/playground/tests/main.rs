@@ -28,3 +28,6 @@ mod tradeoffs;
 mod unclean;
 mod visited;
 mod warnings;
+
+#[global_allocator]
+static ALLOCATOR: mimalloc::MiMalloc = mimalloc::MiMalloc;

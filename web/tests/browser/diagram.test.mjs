@@ -55,7 +55,7 @@ async function measureScenes({ slugs, settings, frameWidths, labelWidths, measur
   return scenes;
 }
 
-for (const lang of ["ko", "en"]) {
+for (const [turn, lang] of ["ko", "en"].entries()) {
   test(`the scenes of the library: ${lang}`, async (t) => {
     // Hidden elements are laid out, but not painted.
     const body = `<!doctype html><html lang="${lang}"><title>A note</title><script src="./figure.js"></script><body style="visibility: hidden">`;
@@ -65,7 +65,9 @@ for (const lang of ["ko", "en"]) {
     const common = { slugs: SLUGS, labelWidths: SCREENS.map(withinMargins), measureLabels: await labelMeasure(page) };
     const frameWidths = Object.keys(HEIGHTS).map(Number);
     const asWritten = await page.evaluate(measureScenes, { ...common, settings: "", frameWidths });
-    const withFiveReplicas = await page.evaluate(measureScenes, { ...common, settings: "rf=5", frameWidths: [] });
+    // With five replicas, the languages take turns. The native tests of figures check both with estimated widths.
+    const slugs = SLUGS.filter((_, index) => index % 2 === turn);
+    const withFiveReplicas = await page.evaluate(measureScenes, { ...common, slugs, settings: "rf=5", frameWidths: [] });
 
     await t.test(`every scene of every scenario has the same height, and all of its text is seen: ${lang}`, () => {
       for (const width of frameWidths) {

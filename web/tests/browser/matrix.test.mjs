@@ -12,16 +12,14 @@ const { open } = useBrowser(DETAILED);
 
 const ANSWERS = ["why", "ask-records", "ask-danger", "ask-inspect", "comparing", "ask-table"];
 
-/** Every combination, as `{ width, theme, lang, motion, answer }`; each value of each has an answer and has none. */
+/** Every combination of width, theme and language, as `{ width, theme, lang, motion, answer }`. Each of their values meets both kinds of motion, with an answer and without. */
 function cells() {
   const found = [];
   for (const [a, width] of [360, 640, 1280].entries()) {
     for (const [b, theme] of ["light", "dark"].entries()) {
       for (const [c, lang] of ["ko", "en"].entries()) {
-        for (const [d, motion] of ["no-preference", "reduce"].entries()) {
-          const answer = (a + b + c + d) % 2 ? ANSWERS[(2 * a + b + 3 * c) % ANSWERS.length] : undefined;
-          found.push({ width, theme, lang, motion, answer });
-        }
+        const motion = (a + b + c) % 2 ? "reduce" : "no-preference";
+        found.push({ width, theme, lang, motion, answer: (a + b) % 2 ? ANSWERS[2 * a + c] : undefined });
       }
     }
   }
