@@ -343,7 +343,7 @@ mod large {
 
     #[test]
     fn stale_metadata_is_noticed() {
-        use super::recording::Recording;
+        use crate::snapshot::recording::Recording;
         // These answers are from a later moment than the others.
         let mixed = |name: &str, later: &str, is_later: fn(&Request) -> bool| {
             let later = Recording::load(later);
