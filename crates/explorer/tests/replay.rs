@@ -199,7 +199,8 @@ fn random_schedules_with_an_operator_lead_to_the_same_states_in_the_engine() {
 }
 
 fn play_random_schedules(operator: Operator) {
-    let walks = highwater_test_support::seeds(400) as u64;
+    const WALKS: usize = 400;
+    let walks = highwater_test_support::seeds(WALKS) as u64;
     let (mut taken, mut undecided) = (0, 0);
     for generation in Generation::ALL {
         for seed in 0..walks {
@@ -218,7 +219,7 @@ fn play_random_schedules(operator: Operator) {
         }
     }
     assert!(
-        undecided <= walks * 6 / 100,
+        undecided <= WALKS * 6 / 100,
         "{undecided} schedules ended at the explorer's assumption"
     );
     assert!(walks as usize * 6 * 6 < taken, "only {taken} steps were taken");

@@ -13,7 +13,11 @@ const NARROW: PictureSize = PictureSize { width: 318, height: 280 };
 
 /// Calls `look` for each side of each scenario.
 fn everywhere(look: impl Fn(&str, &Figure, &Take)) {
-    for slug in sample(library::slugs()) {
+    in_scenarios(sample(library::slugs()), look);
+}
+
+fn in_scenarios(slugs: Vec<&str>, look: impl Fn(&str, &Figure, &Take)) {
+    for slug in slugs {
         let text = library::text(slug).expect("it is in the library");
         let mut figure = Figure::parse(&text, Settings::default()).expect("it can be read");
         for side in 0..figure.sides().len().max(1) {
@@ -224,7 +228,8 @@ fn a_record_that_is_gone_is_not_said_to_be_there() {
 #[test]
 fn the_reply_to_a_wrong_answer_agrees_with_the_logs() {
     let checked = std::cell::Cell::new(0);
-    everywhere(|slug, _, take| {
+    // Only a few scenarios have such a question.
+    in_scenarios(library::slugs().collect(), |slug, _, take| {
         let run = take.timeline();
         let [prediction] = Vec::from_iter(run.predictions())[..] else { return };
         let Subject::Lost(record) = &*prediction.subject else { return };

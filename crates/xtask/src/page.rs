@@ -25,6 +25,11 @@ const BASE_URL: &str = "HIGHWATER_SITE";
 
 /// Builds the release site into `dist`. The base URL takes precedence over the environment's.
 pub(crate) fn build(places: &Places, base_url: Option<&str>) -> Result<()> {
+    child::run(&mut build_command(places, base_url)?)
+}
+
+/// Sets up the tools, and returns the command of [`build`].
+pub(crate) fn build_command(places: &Places, base_url: Option<&str>) -> Result<Command> {
     let programs = &setup::ensure(places, NEEDS)?.programs;
     let base_url = base_url.map(Into::into).or_else(|| env::var_os(BASE_URL)).unwrap_or_default();
     if !base_url.is_empty() {
@@ -33,7 +38,8 @@ pub(crate) fn build(places: &Places, base_url: Option<&str>) -> Result<()> {
     let dist = places.dist();
     progress::step(&format!("the release site into {}/", places.relative(&dist).display()));
     let mut command = trunk(programs, "build", true);
-    child::run(command.env(BASE_URL, base_url).arg("--dist").arg(&dist))
+    command.env(BASE_URL, base_url).arg("--dist").arg(&dist);
+    Ok(command)
 }
 
 /// Draws the link cards of the site in `dist`.

@@ -15,6 +15,9 @@ use crate::places::Places;
 use crate::setup::{self, Need};
 use crate::{page, progress};
 
+/// With this variable, the native tests play every case, and the site's build compresses less.
+const ALL_TESTS: (&str, &str) = ("HIGHWATER_TESTS", "all");
+
 /// Runs the suites that were asked for, and reports on each.
 pub(crate) fn run(places: &Places, args: &Args) -> Result<()> {
     let suites = match args.only {
@@ -48,9 +51,9 @@ pub(crate) fn run(places: &Places, args: &Args) -> Result<()> {
             }
             Suite::Unit => node_tests(places, &ready, "unit", args),
             Suite::EndToEnd if args.no_build => node_tests(places, &ready, "browser", args),
-            Suite::EndToEnd => {
-                page::build(places, None).and_then(|()| node_tests(places, &ready, "browser", args))
-            }
+            Suite::EndToEnd => page::build_command(places, None)
+                .and_then(|mut build| child::run(build.env(ALL_TESTS.0, ALL_TESTS.1)))
+                .and_then(|()| node_tests(places, &ready, "browser", args)),
         };
         summary.push(match &result {
             Ok(()) => format!("{title}: passed in {}", started.elapsed()),
@@ -67,7 +70,7 @@ pub(crate) fn run(places: &Places, args: &Args) -> Result<()> {
 /// The command names no package, since each selection of packages has its own features, and so its own build.
 fn cargo_test(programs: &Programs, args: &Args) -> Command {
     let mut command = programs.command("cargo");
-    command.args(["test", "--no-fail-fast"]).envs(args.all.then_some(("HIGHWATER_TESTS", "all")));
+    command.args(["test", "--no-fail-fast"]).envs(args.all.then_some(ALL_TESTS));
     command
 }
 

@@ -8,8 +8,8 @@ import { read, staging, write } from "./site.ts";
 
 async function compress(name: string): Promise<void> {
   const content = read(name);
-  // The highest quality is too slow for the hundreds of generated pages and pictures.
-  const quality = /\.(html|svg)$/.test(name) ? 6 : constants.BROTLI_MAX_QUALITY;
+  // The highest quality is too slow for the hundreds of generated pages and pictures, and tests don't need it.
+  const quality = process.env.HIGHWATER_TESTS || /\.(html|svg)$/.test(name) ? 6 : constants.BROTLI_MAX_QUALITY;
   const [gz, br] = await Promise.all([
     promisify(gzip)(content, { level: 9 }),
     promisify(brotliCompress)(content, { params: { [constants.BROTLI_PARAM_QUALITY]: quality } }),

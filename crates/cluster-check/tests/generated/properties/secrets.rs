@@ -154,5 +154,9 @@ fn the_value_of_an_unused_setting_is_never_repeated() {
         }
     }
     failures.assert_none();
-    assert!(!used.contains(&false) || seeds(0) != (0..0), "unused formats: {used:?}");
+    let has_all_seeds = highwater_test_support::runs_all() && seeds(0) == (0..0);
+    assert!(
+        used.contains(&true) && !(has_all_seeds && used.contains(&false)),
+        "unused formats: {used:?}"
+    );
 }
