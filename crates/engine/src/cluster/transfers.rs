@@ -64,7 +64,7 @@ impl Cluster {
             return;
         }
         let next = source.log.entry(replica.log.end()).map(|it| it.record);
-        let bytes = self.missing_bytes(leader, follower, partition).min(most as i64);
+        let bytes = self.missing_bytes_up_to(leader, follower, partition, most as i64);
         let storage = &mut self.hosts.storage;
         let log = storage.log_mut(follower, partition);
         log.receive(bytes);
@@ -83,10 +83,28 @@ impl Cluster {
         follower: BrokerId,
         partition: PartitionId,
     ) -> i64 {
+        self.missing_bytes_up_to(leader, follower, partition, i64::MAX)
+    }
+
+    /// The same, but at most `most`. A follower that is far behind then costs no more time than one that keeps up.
+    fn missing_bytes_up_to(
+        &self,
+        leader: BrokerId,
+        follower: BrokerId,
+        partition: PartitionId,
+        most: i64,
+    ) -> i64 {
         let end = self.replica(follower, partition).map(|it| it.log.end()).unwrap_or_default();
         let entries =
             self.replica(leader, partition).map_or(&[][..], |it| it.log.range(end, it.log.end()));
-        self.ledger.sizes.sum(entries) as i64 - self.hosts.storage.log(follower, partition).received
+        let mut missing = -self.hosts.storage.log(follower, partition).received;
+        for entry in entries {
+            if missing >= most {
+                break;
+            }
+            missing += self.ledger.sizes.of(entry.record) as i64;
+        }
+        missing.min(most)
     }
 
     /// During its first burst, a leader's quota holds nothing back.
@@ -254,12 +272,13 @@ impl Cluster {
         let delay = Some(self.config.timings.network_delay)
             .filter(|it| *it != Timings::NETWORK_DELAY || self.config().capacity.is_delay_chosen);
         // A member of the ISR speeds up before a write has to wait for it.
-        let allowed = if is_in_sync { storage.tolerance(partition) * 5 / 6 } else { 0 };
+        let allowed = if is_in_sync { storage.tolerance(partition) as i64 * 5 / 6 } else { 0 };
+        let missing = self.missing_bytes_up_to(leader.id, follower.id, partition, allowed + 1);
         Some(Flow {
             leader: leader.id,
             follower: follower.id,
             write_rate: storage.appends.get(&(leader.id, partition)).copied().unwrap_or(0),
-            is_behind: self.missing_bytes(leader.id, follower.id, partition) > allowed as i64,
+            is_behind: missing > allowed,
             is_in_sync,
             is_listed_on_leader: is_listed(leader.id, Limit::LeaderThrottle),
             is_listed_on_follower: is_listed(follower.id, Limit::FollowerThrottle),
