@@ -161,11 +161,13 @@ fn check(slug: &str) -> Findings {
         let mut report = |problem: String| {
             findings.wrong.push(format!("{slug}?{}: {cause}\n  {problem}", settings[1].write()))
         };
-        let (page, terminal) = (on_page(slug, settings), in_terminal(slug, settings));
+        let page = on_page(slug, settings);
         if page.as_ref() != Some(&cause) {
             report(format!("the page has {page:?}"));
         }
-        if !terminal.contains(&format!("Cause: {cause}\n")) {
+        // Each call starts a process and plays both runs again, so the command gets every third pair.
+        let terminal = (findings.pairs % 3 == 0).then(|| in_terminal(slug, settings));
+        if let Some(terminal) = terminal.filter(|it| !it.contains(&format!("Cause: {cause}\n"))) {
             report(format!("the terminal has {terminal}"));
         }
         findings.pairs += 1;

@@ -21,7 +21,8 @@ enum Answer {
 
 fn ask(settings: Settings, question: Forbidden, faults: FaultLimits) -> Answer {
     let kafka = Kafka::new(settings, question).expect("settings that can be explored");
-    let mut search = Walk::new(kafka.clone(), Budget { faults, ..Budget::unlimited() });
+    let budget = Budget { faults, ..Budget::unlimited() };
+    let mut search = Walk::new(kafka.clone().reduced(&budget), budget);
     match search.run_to_answer() {
         Status::Violated(property) => {
             let trace = search.violation(property).expect("it was reported");

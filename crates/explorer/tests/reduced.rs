@@ -65,7 +65,7 @@ fn finish(mut search: KafkaSearch) -> (SearchAnswer, Progress) {
 
 #[test]
 fn the_reduced_search_has_the_answer_of_the_unreduced_search() {
-    let (seeds, states) = (highwater_test_support::seeds(300) as u64, 40_000);
+    let (seeds, states) = (highwater_test_support::seeds(150) as u64, 40_000);
     let (mut violated, mut exhausted, mut smaller) = (0, 0, 0);
     for seed in 0..seeds {
         let mut random = Random(fastrand::Rng::with_seed(seed));

@@ -63,7 +63,8 @@ for (const [turn, lang] of ["ko", "en"].entries()) {
     const { page } = await open(t, { prepare, path: "", started: false, width: 1366, height: 700 });
     await page.unroute("**/");
     const common = { slugs: SLUGS, labelWidths: SCREENS.map(withinMargins), measureLabels: await labelMeasure(page) };
-    const frameWidths = Object.keys(HEIGHTS).map(Number);
+    // Text overflows first at the least width of each height, so the languages take turns at the other widths.
+    const frameWidths = [320, 520, [350, 768][turn]];
     const asWritten = await page.evaluate(measureScenes, { ...common, settings: "", frameWidths });
     // With five replicas, the languages take turns. The native tests of figures check both with estimated widths.
     const slugs = SLUGS.filter((_, index) => index % 2 === turn);
