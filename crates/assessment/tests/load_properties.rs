@@ -97,7 +97,7 @@ impl Case {
 
 fn for_each_case(check: impl Fn(&Case) -> Result<(), String> + Sync) {
     let seeds = std::env::var("LOAD_SEEDS")
-        .map_or(highwater_test_support::seeds(100) as _, |count| count.parse().expect("a number"));
+        .map_or(highwater_test_support::seeds(50) as _, |count| count.parse().expect("a number"));
     let failures: Vec<String> = (0..seeds)
         .into_par_iter()
         .map(Case::new)

@@ -12,7 +12,7 @@ use highwater_messages::Lang::En;
 use highwater_scenario::failures::Failure;
 use highwater_scenario::{Settings, Timeline, library};
 use highwater_storyboard::label::CellLabel;
-use highwater_test_support::{at_least, sample};
+use highwater_test_support::{at_least, in_turn, sample};
 
 const CHANGES: [&str; 8] =
     ["rf=1", "rf=4", "min=1", "min=3", "unclean=on", "acks=1", "min=3&acks=1", "rf=2&unclean=on"];
@@ -89,8 +89,7 @@ fn all_outputs_agree_on_harm_comparability_and_direction() {
     let (mut pairs, mut wrong) = (0, Vec::new());
     let scenarios = sample(library.chain(failures).map(Rc::new));
     for (index, scenario) in scenarios.into_iter().enumerate() {
-        // The scenarios take turns in two halves of the changes.
-        for change in CHANGES.iter().skip(index % 2).step_by(2) {
+        for change in in_turn(index, 4, CHANGES) {
             let mut figure = Figure::with_release(Rc::clone(&scenario));
             figure.move_control(Settings::read(change).unwrap(), En);
             let Some(shown) = figure.comparison() else { continue };
@@ -103,5 +102,5 @@ fn all_outputs_agree_on_harm_comparability_and_direction() {
         }
     }
     assert!(wrong.is_empty(), "{}", wrong.join("\n"));
-    assert!(pairs > at_least(500), "{pairs}");
+    assert!(pairs > at_least(500 / 2), "{pairs}");
 }

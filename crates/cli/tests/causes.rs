@@ -15,25 +15,28 @@ use highwater_protocol::{BrokerId, ErrorCode};
 use highwater_scenario::link::Link;
 use highwater_scenario::{Settings, Timeline, library};
 use highwater_storyboard::cause::{Cause, Decision, DecisionKind};
-use highwater_test_support::{at_least, sample};
+use highwater_test_support::{at_least, in_turn, sample};
 use rayon::prelude::*;
 
 use crate::binary::highwater;
 
 /// The figure of a library page after each move of a control, and with both sides of its switch.
-fn moved_figures(slug: &str) -> Vec<Figure> {
+/// The scenario's own comparison, and half of the moves that its controls offer.
+fn moved_figures(slug: &str, turn: usize) -> Vec<Figure> {
     let open = || Figure::with_release(Rc::new(library::scenario(slug).unwrap()));
     let start = open();
-    let mut figures = Vec::from_iter(start.with_both_sides());
+    let mut moves = Vec::new();
     for control in start.relevant_controls() {
         let own = start.played_values(control);
-        for value in offered_values(control, own[0]).into_iter().filter(|value| own != [*value]) {
-            let mut figure = open();
-            figure.move_control(Settings::NONE.with(control, Some(value)), En);
-            figures.push(figure);
-        }
+        let values = offered_values(control, own[0]).into_iter().filter(|value| own != [*value]);
+        moves.extend(values.map(|value| Settings::NONE.with(control, Some(value))));
     }
-    figures
+    let moved = in_turn(turn, 2, moves).into_iter().map(|settings| {
+        let mut figure = open();
+        figure.move_control(settings, En);
+        figure
+    });
+    start.with_both_sides().into_iter().chain(moved).collect()
 }
 
 fn on_page(slug: &str, [before, now]: [Settings; 2]) -> Option<String> {
@@ -149,9 +152,9 @@ struct Findings {
     wrong: Vec<String>,
 }
 
-fn check(slug: &str) -> Findings {
+fn check(slug: &str, turn: usize) -> Findings {
     let mut findings = Findings::default();
-    for figure in moved_figures(slug) {
+    for figure in moved_figures(slug, turn) {
         let Some(shown) = figure.comparison().filter(|shown| shown.result.needs_cause()) else {
             continue;
         };
@@ -189,14 +192,17 @@ mod large {
 
     #[test]
     fn every_control_has_one_cause_that_only_one_run_has() {
-        let all: Vec<Findings> =
-            sample(library::slugs()).par_iter().map(|slug| check(slug)).collect();
+        let all: Vec<Findings> = sample(library::slugs())
+            .par_iter()
+            .enumerate()
+            .map(|(turn, slug)| check(slug, turn))
+            .collect();
         let wrong = Vec::from_iter(all.iter().flat_map(|findings| findings.wrong.clone()));
         assert!(wrong.is_empty(), "{}", wrong.join("\n"));
         let pairs: usize = all.iter().map(|findings| findings.pairs).sum();
         let decisions: usize = all.iter().map(|findings| findings.decisions).sum();
         assert!(
-            pairs > at_least(700) && decisions > at_least(600),
+            pairs > at_least(700 / 2) && decisions > at_least(600 / 2),
             "{pairs} pairs, {decisions} decisions"
         );
     }

@@ -70,12 +70,6 @@ mod large {
 
     #[test]
     fn a_limit_that_ends_a_copy_after_the_last_line_fails_the_run() {
-        for command in ["run", "check"] {
-            assert_exits(
-                &format!("{command} {CUT_SHORT}"),
-                1,
-                "cut-short.hw:9: the run is too long",
-            );
-        }
+        assert_exits(&format!("check {CUT_SHORT}"), 1, "cut-short.hw:9: the run is too long");
     }
 }

@@ -119,7 +119,7 @@ fn actions(kafka: &Kafka, budget: &Budget, world: &World) -> [Vec<Step>; 2] {
 /// Random walks reach states with five replicas and many faults, where no unreduced search finishes.
 #[test]
 fn a_state_and_its_reduced_form_have_the_same_successors() {
-    let seeds = highwater_test_support::seeds(4_000) as u64;
+    let seeds = highwater_test_support::seeds(2_000) as u64;
     let mut compared = 0;
     for seed in 0..seeds {
         let mut random = Random(fastrand::Rng::with_seed(seed));

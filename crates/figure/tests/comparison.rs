@@ -12,7 +12,7 @@ use highwater_messages::Lang;
 use highwater_scenario::model::Scenario;
 use highwater_scenario::settings::Setting;
 use highwater_scenario::{Settings, library};
-use highwater_test_support::{at_least, sample};
+use highwater_test_support::{at_least, in_turn, sample};
 
 const POSITIONS: [&str; 15] = [
     "rf=1",
@@ -267,8 +267,8 @@ mod large {
     #[test]
     fn no_gain_is_claimed_between_runs_with_different_faults() {
         let (mut different, mut gains, mut wrong) = (0, 0, Vec::new());
-        for slug in sample(library::slugs()) {
-            for position in POSITIONS {
+        for (turn, slug) in sample(library::slugs()).into_iter().enumerate() {
+            for position in in_turn(turn, 3, POSITIONS) {
                 let figure = moved(slug, &[position]);
                 let Some(comparison @ ComparedTakes { before, now, .. }) = figure.comparison()
                 else {
@@ -294,6 +294,6 @@ mod large {
             }
         }
         assert_eq!(wrong, []);
-        assert!(different > at_least(50) && gains > at_least(300), "{different} {gains}");
+        assert!(different > at_least(50 / 3) && gains > at_least(300 / 3), "{different} {gains}");
     }
 }

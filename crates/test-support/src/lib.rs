@@ -16,6 +16,11 @@ pub fn sample<T>(cases: impl IntoIterator<Item = T>) -> Vec<T> {
     cases.into_iter().step_by(if runs_all() { 1 } else { STRIDE }).collect()
 }
 
+/// One of so many shares of the cases. Successive turns get the other shares, so a loop over turns tries every case.
+pub fn in_turn<T>(turn: usize, shares: usize, cases: impl IntoIterator<Item = T>) -> Vec<T> {
+    cases.into_iter().skip(turn % shares).step_by(shares).collect()
+}
+
 /// How many seeds a test tries, given their number in the whole suite.
 #[must_use]
 pub fn seeds(for_all: usize) -> usize {

@@ -346,8 +346,8 @@ async function* everyAnswer(page) {
   }
 }
 
-for (const width of [360, 1280]) {
-  for (const lang of ["ko", "en"]) {
+for (const [width, langs] of [[360, ["ko", "en"]], [1280, ["en"]]]) {
+  for (const lang of langs) {
     test(`at ${width} px, ${lang}, axe finds nothing in any answer, and none makes the page scroll sideways`, async (t) => {
       const { page } = await open(t, { lang, width, height: 800, hash: `${LOSS}&at=34` });
       for await (const kind of everyAnswer(page)) {

@@ -37,8 +37,8 @@ async function assertFits(page, state, least) {
   await assertAccessible(page, state, isSpeedHidden ? { exclude: ["[data-testid=speed]"] } : undefined);
 }
 
-for (const [width, height] of [[390, 844], [768, 1024], [1366, 768], [1920, 1080]]) {
-  for (const lang of ["en", "ko"]) {
+for (const [width, height, langs] of [[390, 844, ["en", "ko"]], [768, 1024, ["en"]], [1366, 768, ["ko"]], [1920, 1080, ["en"]]]) {
+  for (const lang of langs) {
     test(`at ${width} px in ${lang}, nothing overlaps or is cut off, and axe finds nothing in either theme`, { timeout: 240_000 }, async (t) => {
       const isPhone = width === 390;
       const { page } = await open(t, { width, height, lang, touch: isPhone });

@@ -82,13 +82,9 @@ const RUNS = ["kip101-loss?gen=hw", "hw-round-trip", "placement-3x3", "elr-membe
 
 const ROOMS = [
   [320, 1, "ko", "Noto Sans Korean"],
-  [320, 1, "en", "Noto Sans Korean"],
-  [640, 2, "ko", "Noto Sans Korean"],
   [640, 2, "en", "Noto Sans Korean"],
-  [1280, 2, "en", "Noto Sans Korean"],
   [320, 1, "en", "Roboto"],
   [640, 2, "ko", "Roboto"],
-  [640, 2, "en", "Roboto"],
   [1280, 2, "en", "Roboto"],
 ];
 

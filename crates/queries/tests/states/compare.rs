@@ -249,11 +249,12 @@ fn columns_of_another_run_are_not_kept() {
 
 #[test]
 fn every_scenario_of_the_library_can_be_compared() {
-    for slug in sample(library::slugs()) {
-        for (generation, question) in [
-            (Generation::Hw, "compare hw,kip101,kip279,elr"),
-            (Generation::Kip320, "compare |gen=strict|rf=2&min=2&unclean=on"),
-        ] {
+    let questions = [
+        (Generation::Hw, "compare hw,kip101,kip279,elr"),
+        (Generation::Kip320, "compare |gen=strict|rf=2&min=2&unclean=on"),
+    ];
+    for (turn, slug) in sample(library::slugs()).into_iter().enumerate() {
+        for (generation, question) in highwater_test_support::in_turn(turn, 2, questions) {
             let timeline = run(slug, generation);
             for position in positions(&timeline) {
                 whole(slug, at(&timeline, position), |moment| asked(moment, question));

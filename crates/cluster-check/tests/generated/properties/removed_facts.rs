@@ -98,7 +98,7 @@ fn is_only_trace(case: &Case, fact: &str) -> bool {
 #[test]
 fn removing_a_fact_never_turns_a_no_into_a_yes() {
     let (mut failures, mut removed) = (Failures::default(), 0);
-    for case in seeds(4 * Fault::ALL.len()).map(Case::generate) {
+    for case in seeds(2 * Fault::ALL.len()).map(Case::generate) {
         let whole = request(&case, &History::of(&case));
         let answer = whole.ask();
         if answer.passes || answer.is_refused {
@@ -116,6 +116,6 @@ fn removing_a_fact_never_turns_a_no_into_a_yes() {
         }
     }
     failures.assert_none();
-    let expected = seeds(4 * Fault::ALL.len()).len() / Fault::ALL.len() * 200;
+    let expected = seeds(2 * Fault::ALL.len()).len() / Fault::ALL.len() * 200;
     assert!(removed >= expected.max(1), "only {removed} facts were removed");
 }

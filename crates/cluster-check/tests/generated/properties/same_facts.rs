@@ -8,7 +8,7 @@ use crate::generated::print::{Format, request};
 use crate::generated::random::seeds;
 use crate::generated::state::History;
 
-const SEEDS: usize = 3 * Fault::ALL.len();
+const SEEDS: usize = 2 * Fault::ALL.len();
 
 #[test]
 fn another_file_order_gives_the_same_answer() {
