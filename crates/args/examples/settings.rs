@@ -47,6 +47,7 @@ fn values(kind: Kind) -> String {
         Kind::Long(least) => format!("{least} or more"),
         Kind::Bytes(least) => format!("{least} or more, or a size such as `1GB`"),
         Kind::SocketBuffer(least, most) => format!("-1, or {least} to {most}"),
+        Kind::Micros => "a time, such as `500ms` or `0.1ms`".to_owned(),
         Kind::Duration => "a time, such as `500ms`".to_owned(),
         Kind::Release => format!("`{}` to `{}`", Release::ALL[0], Release::LATEST),
         Kind::List(example) => format!("such as `{example}`"),
@@ -138,7 +139,8 @@ fn rules() -> String {
     let mut page = format!(
         "# Rules by release\n\n<!-- Written by `{COMMAND}`. -->\n\n\
          The rules and defaults that depend on [the version of Kafka](releases.md). The last column has the generations \
-         that assume each. A level in parentheses is the [finalized level](releases.md#finalizing-an-upgrade) that the rule needs as well, or that enables its feature by default.\n\n| Rule | ZooKeeper | KRaft | Source | Generations |\n|---|---|---|---|---|\n"
+         that assume each. A level in parentheses is the [finalized level](releases.md#finalizing-an-upgrade) that the rule needs as well, or that enables its feature by default. \
+         A rule that a client decides follows [the version of the client](releases.md#client-libraries).\n\n| Rule | ZooKeeper | KRaft | Source | Generations |\n|---|---|---|---|---|\n"
     );
     for rule in Rule::ALL {
         let [zookeeper, kraft] = MetadataMode::ALL.map(|mode| {

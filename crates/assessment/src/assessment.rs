@@ -2,6 +2,7 @@
 
 mod consumer_wording;
 mod effects;
+mod latency;
 mod measures;
 mod name;
 mod outage;
@@ -14,8 +15,6 @@ mod wording;
 
 use std::rc::Rc;
 
-use highwater_engine::Cluster;
-use highwater_engine::ledger::ProduceOutcome;
 use highwater_engine::pair::{Clusters, MirrorState};
 use highwater_engine::start::ConfigError;
 use highwater_engine::verdict::Verdict;
@@ -28,6 +27,7 @@ use highwater_scenario::{Completion, DeviationKind, RunOutcome, Settings, Timeli
 use serde::{Deserialize, Serialize};
 
 use effects::Effects;
+use latency::{exceeds, first_ack, read_delay};
 pub use measures::{Harm, Measure, Role};
 pub use outage::{Outages, WaitsFor, outage_periods};
 pub use producer::Partitioning;
@@ -74,13 +74,15 @@ pub struct Assessment {
     /// Whether a leader that was alone in its ISR would acknowledge writes.
     pub writes_one_copy: bool,
     /// The records that the producer gave up, and that may have been written.
-    pub timed_out: u32,
+    pub timed_out: u64,
     /// Whether whole logs were lost. A script without traffic writes too few records to say so.
     pub lost_logs: LostLogs,
     /// Whether a lost record was sent with `acks=0`.
     pub loses_without_ack: bool,
     /// The time to acknowledge the first record, which is usually written before any fault.
     pub first_ack: Option<Millis>,
+    /// What the producer's own batches add to the time to acknowledge on a healthy cluster, which is no harm.
+    pub usual_wait: Millis,
     /// The longest time from an ack to the commit, or 0 if the outages explain it. `None` if every ack waits for the commit.
     pub(crate) read_delay: Option<Millis>,
     has_lost_quorum: bool,
@@ -206,7 +208,8 @@ impl Assessment {
                 LostLogs::None
             },
             loses_without_ack: has_loss && loses_without_ack(clusters),
-            first_ack: source.ledger().ack_latencies().map(|(_, latency)| latency).next(),
+            first_ack: first_ack(source),
+            usual_wait: active.traffic().usual_wait(),
             read_delay: read_delay(active, &outcome, setup.acks),
             has_lost_quorum: active.has_lost_quorum(),
 
@@ -243,7 +246,7 @@ impl Assessment {
     }
 
     /// The harm to explain and to prevent. A pause of writes that has ended gives way to a script's failed write,
-    /// and to a much longer wait of consumers.
+    /// to the application's own duplicates, and to a much longer wait of consumers.
     #[must_use]
     pub fn worst_harm(&self) -> Option<Measure> {
         let first = self.harms(Harm::Records).chain(self.harms(Harm::Service)).next()?;
@@ -253,6 +256,9 @@ impl Assessment {
         // The producer of a script is idle for most of an outage.
         if !self.is_live && self.harm(Measure::Rejected).is_some() {
             return Some(Measure::Rejected);
+        }
+        if self.effects.is_resent {
+            return Some(Measure::Duplicated);
         }
         if self.blocks_mainly_reads() {
             return Some(Measure::WithoutReads);
@@ -381,23 +387,6 @@ impl Assessment {
     pub fn fails_over_without_loss(&self) -> bool {
         self.outcome.has_failed_over() && self.outcome.lost == 0 && self.undecided().is_none()
     }
-
-    /// The median time to acknowledge, if writes were slow although they never stopped. Otherwise it is the 99th
-    /// percentile, if that is longer than the outages explain.
-    #[must_use]
-    pub fn slow_ack(&self) -> Option<Millis> {
-        let RunOutcome { ack_latency_p50, ack_latency_p99, without_writes, .. } = self.outcome;
-        let median = ack_latency_p50.filter(|_| without_writes < OUTAGE_MS);
-        let tail =
-            ack_latency_p99.filter(|tail| without_writes == 0 || exceeds(*tail, without_writes));
-        median.into_iter().chain(tail).find(|latency| *latency >= SLOW_ACK_MS)
-    }
-
-    /// The time to acknowledge, apart from outages.
-    #[must_use]
-    pub fn ack_time(&self) -> Option<Millis> {
-        self.slow_ack().or(self.first_ack)
-    }
 }
 
 /// The assessment of an outcome whose run is not known.
@@ -411,29 +400,6 @@ impl From<RunOutcome> for Assessment {
             ..Assessment::default()
         }
     }
-}
-
-/// Whether a time is noticeably longer than another.
-fn exceeds(time: Millis, other: Millis) -> bool {
-    time > other && times_differ(time, other)
-}
-
-fn read_delay(state: &Cluster, outcome: &RunOutcome, acks: Acks) -> Option<Millis> {
-    let ledger = state.ledger();
-    let delays = ledger.batches().filter_map(|(_, batch)| match batch.outcome {
-        ProduceOutcome::Acked(acked_at) if batch.acks != Acks::All => {
-            Some(batch.committed_at.unwrap_or(0).saturating_sub(acked_at))
-        }
-        _ => None,
-    });
-    let longest = delays.max()?;
-    // In a script with several values of `acks`, the outages are those of the writes with `acks=all`.
-    let explained = if acks == Acks::All {
-        outcome.without_leader
-    } else {
-        outcome.without_reads.max(outcome.without_writes)
-    };
-    Some(if exceeds(longest, explained) { longest } else { 0 })
 }
 
 fn loses_without_ack(clusters: &Clusters) -> bool {

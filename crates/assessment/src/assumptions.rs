@@ -37,6 +37,9 @@ pub enum Assumption {
     LargeBuffers,
     /// The producer has discarded its metadata because every broker was down. When Kafka's producer does so varies.
     Rebootstrap,
+    /// A consumer behind an isolated leader has asked another broker for metadata. Kafka's consumer asks the broker with the
+    /// fewest requests of those that it is connected to. Source: `NetworkClient.leastLoadedNode`.
+    FreshMetadata,
     /// A producer has begun a transaction after so long that Kafka would have removed its transactional id.
     TransactionalIdKept,
     /// The brokers have several log directories, which this version's finalized level does not support.
@@ -60,6 +63,7 @@ impl Assumption {
             .chain(if_any_cluster(run, Cluster::assumes_many_producers, Assumption::ManyProducers))
             .chain(if_any_cluster(run, Cluster::assumes_large_buffers, Assumption::LargeBuffers))
             .chain(if_any_cluster(run, Cluster::assumes_rebootstrap, Assumption::Rebootstrap))
+            .chain(if_any_cluster(run, Cluster::assumes_fresh_metadata, Assumption::FreshMetadata))
             .chain(directory_report(run))
             .chain(transactional_id_kept(run))
             .collect()
@@ -89,6 +93,7 @@ impl Assumption {
             Assumption::ManyProducers => "many-producers",
             Assumption::LargeBuffers => "large-buffers",
             Assumption::Rebootstrap => "rebootstrap",
+            Assumption::FreshMetadata => "fresh-metadata",
             Assumption::DirectoryReport(_) => "directory-report",
             Assumption::TransactionalIdKept => "transactional-id-kept",
         }
@@ -129,6 +134,7 @@ impl Assumption {
             Assumption::Rebootstrap => {
                 capacity::assumes_rebootstrap(lang, short_duration(lang, REBOOTSTRAP_AFTER))
             }
+            Assumption::FreshMetadata => capacity::assumes_fresh_metadata(lang),
             Assumption::TransactionalIdKept => capacity::assumes_transactional_id(lang),
             Assumption::MirrorRelease(kafka) => {
                 words::assumes_mirror_release(lang, Release::MIRROR_MAKER.to_string(), *kafka)

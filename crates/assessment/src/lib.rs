@@ -11,6 +11,7 @@
 pub mod assessment;
 pub mod assumptions;
 pub mod changed;
+pub mod clients;
 pub mod compare;
 pub mod comparison;
 pub mod danger;

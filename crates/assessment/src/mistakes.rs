@@ -70,6 +70,7 @@ fn problem(problem: &Problem) -> MistakeWord<'_> {
         Problem::BelongsTo { statement } => MistakeWord::BelongsTo(statement),
         Problem::ConflictsWith { other } => MistakeWord::ConflictsWith(other),
         Problem::NeedsSetting { setting } => MistakeWord::NeedsSetting(setting),
+        Problem::DeliveryTimeout { least } => MistakeWord::DeliveryTimeout(*least),
         Problem::Exceeds { other } => MistakeWord::Exceeds(other),
         Problem::NoMirror => MistakeWord::NoMirror,
         Problem::ThirdCluster => MistakeWord::ThirdCluster,

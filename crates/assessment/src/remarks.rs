@@ -4,10 +4,10 @@ use highwater_engine::pair::{MirrorLimit, SlowMirror};
 use highwater_engine::table::SmallSet;
 use highwater_engine::{Event, Fact};
 use highwater_messages::{Lang, Locale, capacity, caption, mirror, releases as words};
-use highwater_protocol::ErrorCode;
 use highwater_protocol::client_library::ClientLibrary;
 use highwater_protocol::control::UncleanElection;
 use highwater_protocol::produce::Acks;
+use highwater_protocol::{ErrorCode, KafkaVersion};
 use highwater_scenario::model::Scenario;
 use highwater_scenario::{RunOutcome, Settings, Timeline};
 
@@ -36,11 +36,18 @@ fn unsupported(
         .map(move |it| words::setting_ignored(lang, kafka, it))
 }
 
+/// Whether the Java producer that came with these brokers has `acks=1` by default.
+#[must_use]
+pub fn has_old_clients(kafka: KafkaVersion) -> bool {
+    kafka.release().is_some_and(|release| !kafka.with_client(release).has_durable_java_producer())
+}
+
 /// A warning if a run has `acks=all`, and the Java producer of its release would not.
 #[must_use]
 pub fn old_java_producer(scenario: &Scenario, settings: &Settings, lang: Lang) -> Option<String> {
     let effective = scenario.effective_settings(settings);
-    let applies = !settings.kafka(scenario).has_durable_java_producer()
+    let applies = has_old_clients(settings.kafka(scenario))
+        && scenario.config().client_release.is_none()
         && effective.client().is_none_or(|client| client == ClientLibrary::Java)
         && effective.acks() == Some(Acks::All);
     applies.then(|| words::old_java_producer(lang))
@@ -101,8 +108,12 @@ pub fn of_settings(run: &Timeline, outcome: &RunOutcome, lang: Lang) -> Vec<Stri
     let retries = limited
         .filter(|_| outcome.rejected > 0)
         .map(|(client, count)| words::retries_run_out(lang, client, count));
-    let java = client.and_then(|_| old_java_producer(scenario, settings, lang));
+    // The captions of a script for a generation are about that generation's producer.
+    let has_real_clients = client.is_some() || run.captions().next().is_none();
+    let java = old_java_producer(scenario, settings, lang).filter(|_| has_real_clients);
     let mut remarks = Vec::from_iter(notices::min_above_rf(run, lang));
+    let least = run.last().config().missed_delivery_timeout();
+    remarks.extend(least.map(|least| words::delivery_timeout_too_short(lang, least)));
     remarks.extend(unsupported(scenario, settings, lang).chain(java).chain(retries));
 
     // A script with captions explains these itself, and a live run without sizes has too many events to search for each frame.

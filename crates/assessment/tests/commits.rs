@@ -60,7 +60,7 @@ fn a_commit_includes_idle_partitions_unless_the_application_builds_its_offsets()
 fn the_next_commit_repeats_a_lost_offset_of_an_idle_partition() {
     let run = assess(&format!(
         "{TOPIC} partitions=2;topic __consumer_offsets rf=2 min.insync.replicas=1 unclean=true;\
-        assign __consumer_offsets-0 = 1,2;group t consumers=1 auto.offset.reset=earliest;stop 2 clean;wait 5s;produce a to t-1;\
+        assign __consumer_offsets-0 = 1,2;group t consumers=1 commit=after auto.offset.reset=earliest;stop 2 clean;wait 5s;produce a to t-1;\
         wait 2s;stop 1 crash;wait 15s;start 2;wait 15s;produce b to t-0;wait 9s;stop g1 clean;start g1;wait 20s"
     ));
     assert_eq!(

@@ -114,9 +114,9 @@ fn a_loss_that_is_avoided_so_far_is_a_gain() {
 fn bytes_are_not_printed_as_writes() {
     let scenario = library::scenario("restart-before-catch-up").unwrap();
     let said = compare(&scenario, "", "min=3").sentences(En);
-    assert!(said.contains("19.4 GB of writes fail (before: 1 write)"), "{said}");
+    assert!(said.contains("19.3 GB of writes fail (before: 1 write)"), "{said}");
     let said = compare(&scenario, "min=3", "").sentences(En);
-    assert!(said.contains("1 write fails (before: 19.4 GB)"), "{said}");
+    assert!(said.contains("1 write fails (before: 19.3 GB)"), "{said}");
     assert!(
         play(&scenario, "min=3").last().now() < 3_600_000,
         "the wait for a quiet cluster is not skipped over"

@@ -93,7 +93,7 @@ fn a_backlog_harms_no_record_when_the_traffic_ends() {
     let run =
         assess(&format!("{TOPIC};group t consumers=1 each=1s;traffic 5/s;wait 1min;traffic off"));
     assert_eq!(run.status(), Status::Harmed(Harm::Service));
-    assert_eq!(run.number(Measure::Backlog), u64::from(run.outcome.unprocessed));
+    assert_eq!(run.number(Measure::Backlog), run.outcome.unprocessed);
     assert!(run.outcome.unprocessed > 150);
 }
 
@@ -218,7 +218,7 @@ fn the_lag_shrinks_while_a_group_processes_skipped_time() {
 #[test]
 fn a_record_that_is_processed_three_times_is_not_said_to_be_processed_twice() {
     let run = Assessment::of(&play(&library::scenario("poison-record").unwrap(), ""));
-    assert_eq!(run.describe(Measure::Reprocessed, En), "m0 is processed repeatedly");
+    assert_eq!(run.describe(Measure::Reprocessed, En), "m0 is processed 3 times");
 }
 
 #[test]
@@ -242,4 +242,20 @@ fn a_second_group_that_falls_behind_is_named_too() {
             .all(|words| summary.contains(words)),
         "{summary}"
     );
+}
+
+#[test]
+fn preloaded_records_count_unless_the_group_begins_after_them() {
+    let harm = |group: &str, script: &str| {
+        let run = Assessment::of(&crate::load::play(&format!(
+            "brokers=3;topic t rf=3 retention.ms=-1;preload t-0 name=old records=20;group t consumers=1 {group};{script}"
+        )));
+        assert_eq!(run.status() == Status::Clear, group.contains("latest"), "{group}");
+        [Measure::Unprocessed, Measure::Reprocessed].map(|measure| run.number(measure))
+    };
+    let crash = "wait 8s;stop g1 crash;start g1;wait 2min";
+    assert_eq!(harm("each=1s commit=before auto.offset.reset=earliest", crash), [13, 0]);
+    assert_eq!(harm("each=1s commit=before auto.offset.reset=latest", crash), [0, 0]);
+    let expiry = "until committed t-0 = 20;stop g1 clean;wait 8d;start g1;wait 1min";
+    assert_eq!(harm("auto.offset.reset=earliest", expiry), [0, 20]);
 }

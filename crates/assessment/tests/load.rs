@@ -35,7 +35,7 @@ fn assert_near(found: u64, expected: u64, percent: u64) {
 /// One of three brokers is shut down for 150 s, as in the measurements on Kafka 4.4.0.
 fn outage(topic: &str, traffic: &str) -> String {
     format!(
-        "brokers=3;topic t {topic};traffic {traffic} to t;wait 20s;stop 0 clean;wait 150s;start 0;wait 20s"
+        "brokers=3;set network.delay.ms=1;topic t {topic};traffic {traffic} to t;wait 20s;stop 0 clean;wait 150s;start 0;wait 20s"
     )
 }
 
@@ -78,18 +78,12 @@ fn the_result_says_what_keys_do_in_an_outage() {
         ("2.8", "200/s", "no keys, but some still go there"),
         ("2.3", "200/s", "no keys, but some still go there"),
     ] {
-        let script = format!("kafka={release} {}", outage(BELOW_MINIMUM, traffic));
+        let script = format!(
+            "kafka={release} client.version={release} {}",
+            outage(BELOW_MINIMUM, &format!("{traffic} acks=all"))
+        );
         let summary = assess(&script).summary(Lang::En);
         assert!(summary.contains("on 2 of 3 partitions") && summary.contains(words), "{summary}");
-    }
-}
-
-#[test]
-fn small_records_stay_in_one_partition_only_if_their_size_is_stated() {
-    for (size, expectation) in [("", "< 12"), ("record.size=100B", "= 31")] {
-        play(&format!(
-            "kafka=3.9 brokers=1;topic t partitions=3 rf=1;traffic 1/s to t {size};wait 30s;traffic off;wait 1s;expect leo t-0 0 {expectation}"
-        ));
     }
 }
 
@@ -131,8 +125,9 @@ fn a_producer_without_a_broker_blocks_only_if_it_rebootstraps() {
     for (cluster, blocks) in [
         ("kafka=4.4", true),
         ("kafka=4.4 metadata.recovery.strategy=none", false),
-        ("kafka=3.9", false),
-        ("kafka=3.9 metadata.recovery.strategy=rebootstrap", true),
+        ("kafka=3.9", true),
+        ("kafka=3.9 client.version=3.9", false),
+        ("kafka=3.9 client.version=3.9 metadata.recovery.strategy=rebootstrap", true),
     ] {
         let assessment = assess(&format!(
             "{cluster} brokers=3;topic t rf=3;traffic 1/s;wait 3500ms;stop all crash;wait 90s;start all;wait 15s"
@@ -237,7 +232,7 @@ fn a_lower_rate_does_no_harm() {
 #[test]
 fn without_max_block_ms_writes_fail_and_the_application_goes_on() {
     let assessment = assess(
-        "brokers=3 buffer.memory=1MB max.block.ms=0;topic t rf=3;traffic 2000/s producers=1;wait 30s;stop 0 crash;wait 1min",
+        "brokers=3 buffer.memory=1MB max.block.ms=0;set network.delay.ms=1;topic t rf=3;traffic 2000/s producers=1;wait 30s;stop 0 crash;wait 1min",
     );
     assert_eq!(assessment.number(Measure::Blocked), 0);
     assert_near(assessment.number(Measure::SendTimeouts), 18_000, 15);

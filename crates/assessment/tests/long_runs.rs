@@ -31,7 +31,7 @@ fn a_mirror_that_falls_behind_is_harm_with_a_cause() {
 
 #[test]
 fn a_copy_that_gets_as_much_as_the_slowed_producers_never_ends() {
-    let run = play("brokers=3 network.speed=100MB/s;topic t rf=3;preload name=old size=500GB;traffic 100MB/s producers=20
+    let run = play("brokers=3 network.speed=100MB/s;set network.delay.ms=1;topic t rf=3;preload name=old size=500GB;traffic 100MB/s producers=20
         wait 3s;stop 0 crash;replace-disk 0;wait 30s;start 0;wait 15s");
     assert!(remarks::endless_copy(&run, Lang::En).is_some() && run.last().now() < 3_600_000);
 }

@@ -1,15 +1,19 @@
 //! The crate's integration tests, in one binary.
 
 mod assumptions;
+mod clients;
 mod commits;
 mod comparisons;
 mod consumers;
 mod contrasts;
 mod delays;
+mod faults_under_load;
 mod load;
 mod load_properties;
 mod long_runs;
 mod manual;
+mod rolling_restart;
+mod single_records;
 mod skipping;
 mod support;
 mod traces;

@@ -86,6 +86,8 @@ fn script(features: [usize; 2], seed: u64) -> String {
             "cluster kafka=4.4 brokers=3 log.retention.check.interval.ms=20000 {}",
             settings("cluster")
         ),
+        // One producer can then write the whole rate.
+        "set network.delay.ms=1".to_owned(),
         format!(
             "topic t rf=3 min.insync.replicas=2 segment.bytes={SEGMENT} partitions={} {}",
             1 + random("partitions", PARTITIONS_MAX),

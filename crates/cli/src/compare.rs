@@ -1,8 +1,8 @@
 //! `highwater compare`: the gain, the cost and the cause of each run beside the first.
 
 use highwater_assessment::assessment::Assessment;
-use highwater_assessment::assumptions;
 use highwater_assessment::compare::{column_name, furthest};
+use highwater_assessment::{assumptions, clients};
 use highwater_messages::{Lang, decisions};
 use highwater_queries::Question;
 use highwater_scenario::{Settings, Timeline};
@@ -80,6 +80,7 @@ fn summary(run: &Timeline, lang: Lang) -> Vec<String> {
     [Assessment::of(run).summary(lang) + "."]
         .into_iter()
         .chain(assumptions::paragraph(run, lang))
+        .chain(clients::paragraph(run, lang))
         .collect()
 }
 

@@ -6,7 +6,7 @@
 //! come from names of files and arguments, since no scenario has any.
 
 use std::borrow::Cow;
-use std::io::{self, ErrorKind, IsTerminal, Write};
+use std::io::{self, BufWriter, ErrorKind, IsTerminal, StdoutLock, Write};
 
 use highwater_scenario::parse::is_control;
 use unicode_width::UnicodeWidthStr;
@@ -20,13 +20,23 @@ pub(crate) fn write(outcome: &CommandResult) -> Exit {
     match put(&mut io::stdout(), styled(outcome).as_bytes()) {
         Ok(()) => outcome.exit,
         Err(error) => {
-            let _ = put(
-                &mut io::stderr(),
-                format!("the output can't be written: {error}\n").as_bytes(),
-            );
+            let _ = put(&mut io::stderr(), not_written(&error).errors.as_bytes());
             Exit::NotWritten
         }
     }
+}
+
+/// Writes a result that is too large to be held in memory. It must have no text but that of a scenario.
+pub(crate) fn stream(
+    write: impl FnOnce(&mut BufWriter<StdoutLock<'_>>) -> io::Result<()>,
+) -> Result<(), CommandResult> {
+    let mut out = BufWriter::new(io::stdout().lock());
+    ignoring_closed_pipe(write(&mut out).and_then(|()| out.flush()))
+        .map_err(|error| not_written(&error))
+}
+
+fn not_written(error: &io::Error) -> CommandResult {
+    CommandResult::not_written(format!("the output can't be written: {error}"))
 }
 
 /// The text as a terminal may get it, with its colours.
@@ -67,7 +77,11 @@ impl Drop for ProgressLine {
 
 /// Writes to a stream. A closed pipe is not an error.
 pub(crate) fn put(to: &mut impl Write, content: &[u8]) -> io::Result<()> {
-    match to.write_all(content).and_then(|()| to.flush()) {
+    ignoring_closed_pipe(to.write_all(content).and_then(|()| to.flush()))
+}
+
+fn ignoring_closed_pipe(written: io::Result<()>) -> io::Result<()> {
+    match written {
         Err(error) if error.kind() == ErrorKind::BrokenPipe => Ok(()),
         written => written,
     }

@@ -13,7 +13,7 @@ use highwater_storyboard::{Remark, Storyboard};
 
 use crate::args::{LangArgs, ScenarioArgs};
 use crate::outcome::{CommandResult, Exit};
-use crate::{report, source, trace};
+use crate::{output, report, source, trace};
 
 const EXAMPLES: &str = "\
 Examples:
@@ -39,7 +39,12 @@ pub(crate) struct RunArgs {
 pub(crate) fn run(args: &RunArgs) -> Result<CommandResult, CommandResult> {
     let timeline = args.scenario.play()?;
     let failed = report::applicable_failures(&timeline);
-    let text = if args.json { report::run_json(&timeline) } else { told(&timeline, args, &failed) };
+    let text = if args.json {
+        output::stream(|out| report::write_run_json(&timeline, out))?;
+        String::new()
+    } else {
+        told(&timeline, args, &failed)
+    };
     let exit = if failed.is_empty() { Exit::Fine } else { Exit::Failed };
     Ok(CommandResult { exit, ..CommandResult::fine(text) })
 }

@@ -151,7 +151,7 @@ pub(crate) fn kafka(
     scenario: &Scenario,
     settings: &Settings,
 ) -> Result<KafkaVersion, CommandResult> {
-    settings.checked_kafka(scenario).map_err(|error| CommandResult::bad_input(error.to_string()))
+    settings.checked(scenario).map_err(|error| CommandResult::bad_input(error.to_string()))
 }
 
 /// Plays a scenario. Another version alone leaves the script as strict as under its own.

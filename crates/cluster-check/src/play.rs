@@ -141,7 +141,8 @@ impl<'s> Play<'s> {
 
     fn produce(&mut self, name: &str) {
         if self.writes() == Writes::Taken {
-            self.run(Command::Produce(Produce::new(name, self.shape.partition())));
+            let write = Produce::new(name, self.shape.partition());
+            self.run(Command::Produce(Produce { retries: Some(0), ..write }));
             self.settle();
         }
     }

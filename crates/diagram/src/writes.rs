@@ -99,15 +99,17 @@ pub struct Writes {
 impl Writes {
     /// What the producer holds, in the unit of its traffic.
     pub(crate) fn held_amount(&self) -> Amount {
-        Amount::in_unit(self.held, self.held_bytes, self.record_size)
+        Amount::in_unit(self.held.into(), self.held_bytes, self.record_size)
     }
 
     /// How full `buffer.memory` is, if the producers use a percent of it.
     pub(crate) fn buffer_percent(&self) -> Option<u8> {
         let buffer = self.buffer?;
         // Simulated writes expire several seconds at a time, where Kafka's buffer stays full.
-        if buffer.blocked_by.is_some_and(|cause| cause != BlockCause::NoMetadata) {
-            return Some(100);
+        match buffer.blocked_by {
+            Some(BlockCause::Outage | BlockCause::SlowReplica) => return Some(100),
+            Some(BlockCause::Ack) => return None,
+            Some(BlockCause::NoMetadata) | None => {}
         }
         let percent = buffer.bytes.saturating_mul(100).div_ceil(buffer.memory?).min(100);
         (buffer.bytes >= buffer.memory? / 100).then_some(percent as u8)

@@ -70,6 +70,16 @@ impl Agenda {
         }
     }
 
+    /// The next task, if it is a message.
+    pub(crate) fn next_message(&self) -> Option<MessageId> {
+        let &(due, number) = self.messages.first_key()?;
+        (self.next_at() == Some(due)).then_some(MessageId(number))
+    }
+
+    pub(crate) fn cancel_message(&mut self, due: Millis, id: MessageId) {
+        self.messages.remove(&(due, id.0));
+    }
+
     fn take_timer(&mut self, queue: usize) -> Option<(Millis, Task)> {
         let ((at, _), (timer, cause)) = self.timers[queue].pop_first()?;
         self.find_next_timer();

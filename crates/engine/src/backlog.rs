@@ -26,7 +26,7 @@ impl Amount {
     #[must_use]
     pub fn number(self) -> u64 {
         match self {
-            Amount::Records(count) => count.into(),
+            Amount::Records(count) => count,
             Amount::Bytes(bytes) => bytes,
         }
     }
@@ -209,6 +209,6 @@ fn amount(cluster: &Cluster, records: u32, bytes: u64) -> Amount {
     if cluster.has_sizes() && records == 0 && unit.is_none() {
         Amount::Bytes(bytes)
     } else {
-        Amount::in_unit(records, bytes, unit)
+        Amount::in_unit(records.into(), bytes, unit)
     }
 }

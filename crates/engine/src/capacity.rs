@@ -17,8 +17,8 @@ use crate::reads::{Read, ReadDemand};
 use crate::table::SmallMap;
 use crate::wait_log::Subscriber;
 
-/// The highest write rate, in bytes per second.
-pub const WRITE_RATE_MAX: u64 = 10_000_000_000;
+/// The highest write rate and the highest speed, in bytes per second. It is that of a 400 Gbit/s link.
+pub const WRITE_RATE_MAX: u64 = 50_000_000_000;
 
 /// Which time a run skips.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug, Default)]
@@ -97,14 +97,25 @@ pub struct Capacity {
     pub fast_forward: FastForward,
     /// Whether the consumers that run at the start have had the time to read the preloads, as in a user's running cluster.
     pub has_read_preloads: bool,
-    /// Whether slow traffic in records has sizes too, so that limits apply to it and its time can be skipped.
+    /// Whether traffic in records has sizes too, so that limits apply to it and its time can be skipped.
     pub sizes_all_traffic: bool,
-    /// Whether the script was too long for one run. Filling buffers are then skipped too. Other runs play them, because
-    /// stored links count those steps.
+    /// Whether traffic in records has no sizes at any rate, so that a test can compare a load with its single records.
+    pub simulates_each_record: bool,
+    /// Whether the script is too long or its cluster too large for the budget of a run. The run then skips more time, and
+    /// takes fewer steps between skips.
     pub is_long_run: bool,
+    /// Whether the script cuts a broker's power, so that it matters when logs are written back.
+    pub has_power_cut: bool,
 }
 
 impl ClusterConfig {
+    /// Whether this is a long run. Links that count steps were made without its savings.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn saves_steps(&self) -> bool {
+        self.capacity.is_long_run && !self.counts_steps
+    }
+
     pub(crate) fn topic_sizes(&self, partition: PartitionId) -> TopicSizes {
         self.partition(partition)
             .and_then(|(topic, _)| self.capacity.topics.get(&topic.name))
@@ -211,6 +222,7 @@ pub(crate) struct Storage {
     pub(crate) deleted: Vec<DeletedFiles>,
     /// When in the run each log recovery begins and ends. One that is interrupted stays listed.
     pub(crate) recoveries: SmallMap<BrokerId, Range<RunTime>>,
+    /// Ordered by follower and partition.
     pub(crate) transfers: Vec<Transfer>,
     /// What producers and consumers leave to the followers.
     pub(crate) resources: Resources,
@@ -219,7 +231,7 @@ pub(crate) struct Storage {
     pub(crate) read_demands: Vec<ReadDemand>,
     /// The rate at which each leader appends.
     pub(crate) appends: SmallMap<(BrokerId, PartitionId), u64>,
-    /// When traffic was last started or changed, and `record_sizes` before that. Such a record can still be in flight.
+    /// The sizes of records that can still be in flight after traffic has changed, stopped or been divided, and the time of that.
     pub(crate) former_record_sizes: (Millis, SmallMap<PartitionId, u64>),
     /// The leaders that would append traffic, even if the producer has yet to learn of them.
     pub(crate) admitting_leaders: SmallMap<PartitionId, BrokerId>,
@@ -244,6 +256,8 @@ pub(crate) struct Storage {
     pub(crate) assumes_large_buffers: bool,
     /// Whether the producer has discarded its metadata after the assumed time.
     pub(crate) assumes_rebootstrap: bool,
+    /// Whether a consumer that waited at an isolated broker has asked another one for metadata.
+    pub(crate) assumes_fresh_metadata: bool,
 }
 
 impl Storage {
@@ -269,7 +283,11 @@ impl Storage {
     }
 
     pub(crate) fn transfer(&self, follower: BrokerId, partition: PartitionId) -> Option<&Transfer> {
-        self.transfers.iter().find(|it| (it.flow.follower, it.partition) == (follower, partition))
+        let key = |it: &Transfer| (it.flow.follower, it.partition);
+        self.transfers
+            .binary_search_by_key(&(follower, partition), key)
+            .ok()
+            .map(|at| &self.transfers[at])
     }
 
     /// The most that a member of the ISR has yet to receive of the records in its log.
@@ -293,6 +311,11 @@ impl Storage {
             .unwrap_or(0)
     }
 
+    /// Traffic changes or stops while its last records can be in flight.
+    pub(crate) fn keep_record_sizes(&mut self, now: Millis) {
+        self.former_record_sizes = (now, self.record_sizes.clone());
+    }
+
     /// How many bytes a member of the ISR may get before they have been transferred. A record of the traffic stands for many
     /// small writes, none of which waits for the transfer of the whole.
     pub(crate) fn tolerance(&self, partition: PartitionId) -> u64 {
@@ -305,25 +328,23 @@ impl Storage {
 /// How much was written, lost or rejected.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
 pub enum Amount {
-    Records(u32),
+    Records(u64),
     Bytes(u64),
 }
 
 impl Amount {
     /// The bytes, unless these records have no size.
     #[must_use]
-    pub fn of(records: u32, bytes: u64) -> Amount {
+    pub fn of(records: u64, bytes: u64) -> Amount {
         if bytes > 0 { Amount::Bytes(bytes) } else { Amount::Records(records) }
     }
 
-    /// The same, but bytes count as records of a size, if that is given and their number is not too large.
+    /// The same, but bytes count as records of a size, if that is given.
     #[must_use]
-    pub fn in_unit(records: u32, bytes: u64, record_size: Option<u64>) -> Amount {
-        let count =
-            record_size.filter(|_| bytes > 0).map(|size| ((bytes + size / 2) / size).max(1));
-        match count.map(u32::try_from) {
-            Some(Ok(count)) => Amount::Records(count),
-            _ => Amount::of(records, bytes),
+    pub fn in_unit(records: u64, bytes: u64, record_size: Option<u64>) -> Amount {
+        match record_size.filter(|_| bytes > 0) {
+            Some(size) => Amount::Records(((bytes + size / 2) / size).max(1)),
+            None => Amount::of(records, bytes),
         }
     }
 }

@@ -1,10 +1,12 @@
 //! Clients: a producer and a consumer. Each owns what it knows, is told messages and timers, and lists what it does.
 
 mod accumulator;
+mod application;
 mod backpressure;
 mod blocking;
 #[doc(hidden)]
 pub mod errors;
+mod expiry;
 mod lifecycle;
 pub mod member;
 pub(crate) mod metadata;

@@ -6,6 +6,7 @@
 
 mod application;
 mod backpressure;
+mod batching;
 mod causes;
 mod combined;
 mod commands;
@@ -22,6 +23,7 @@ mod freeze;
 mod group;
 mod group_admission;
 mod hosts;
+mod long_run;
 mod membership;
 mod offsets_expiry;
 mod producer;
@@ -30,11 +32,13 @@ mod publisher;
 mod quorum;
 mod reads;
 mod recovery;
+mod refinement;
 mod replica_requests;
 mod settle;
 mod shares;
 mod shutdown;
 mod skipping;
+mod stale_readers;
 mod step_kind;
 mod storage;
 mod tiers;
@@ -104,6 +108,7 @@ pub struct Cluster {
     /// Produce requests that have reached their broker, and wait for an earlier one of their connection.
     pub(crate) unread: Vec<InFlight>,
     pub(crate) recoveries: recovery::Recoveries,
+    pub(crate) refinement: refinement::Refinement,
     pub(crate) ledger: Ledger,
     pub(crate) checks: Checks,
     /// How many events there were, and the digest of all of them.
@@ -145,12 +150,16 @@ impl Cluster {
         if self.metadata_loss().is_some() {
             return None;
         }
+        if self.has_sizes() && self.prepare_next_task(out) {
+            return Some(StepKind::Other);
+        }
         let (at, task) = self.agenda.take_next()?;
         self.now = at;
         let mut kind = StepKind::Other;
         let had_backlog = self.has_sizes() && self.may_wait_for_backlog();
-        let is_update_due =
-            self.has_sizes() && self.hosts.storage.updated_at + transfers::UPDATE_INTERVAL <= at;
+        let is_update_due = self.has_sizes() && self.is_update_due();
+        // An update can begin or end the expiry of buffered writes.
+        let had_buffers = is_update_due && !self.traffic().buffers.is_empty();
         if is_update_due {
             self.update_transfers(out);
         }
@@ -191,7 +200,11 @@ impl Cluster {
             kind = StepKind::Other;
         }
         // Whether writes time out depends on that backlog, which any step can change.
-        Some(if had_backlog || self.may_wait_for_backlog() { StepKind::Other } else { kind })
+        Some(if had_backlog || had_buffers || self.may_wait_for_backlog() {
+            StepKind::Other
+        } else {
+            kind
+        })
     }
 
     /// Steps while the next thing lies before or at `until`, then moves the time there.

@@ -106,8 +106,9 @@ pub struct Produce {
     pub partition: PartitionId,
     /// What the producer waits for.
     pub acks: Acks,
-    /// How often the producer tries again after an error that allows it.
-    pub retries: u32,
+    /// How often the producer tries again after an error that allows it. `None` is the client's default, which is 0 in a
+    /// generation.
+    pub retries: Option<u32>,
     /// Whom the first attempt goes to, whomever the producer takes for the leader: what another
     /// producer would do that knows more or less.
     pub at: Option<BrokerId>,
@@ -118,7 +119,7 @@ pub struct Produce {
 }
 
 impl Produce {
-    /// One record with `acks=all` that is tried once.
+    /// One record with `acks=all`, and with the client's default retries.
     #[must_use]
     pub fn new(name: impl Into<Rc<str>>, partition: PartitionId) -> Produce {
         Produce {
@@ -126,7 +127,7 @@ impl Produce {
             count: 1,
             partition,
             acks: Acks::All,
-            retries: 0,
+            retries: None,
             at: None,
             transaction: None,
             key: None,
@@ -261,7 +262,9 @@ impl From<TrafficPlan> for Command {
     fn from(plan: TrafficPlan) -> Command {
         let TrafficPlan { traffic, retries, partitioning, .. } = plan;
         match (partitioning, retries) {
-            _ if plan.needs_sizes() => Command::StartSizedTraffic(plan),
+            _ if plan.needs_sizes() || plan.record_size.is_some() => {
+                Command::StartSizedTraffic(plan)
+            }
             (Some(partitioning), _) => Command::StartTopicTraffic(traffic, partitioning, retries),
             (None, Some(retries)) => Command::StartTrafficWithRetries(traffic, retries),
             (None, None) => Command::StartTraffic(traffic),

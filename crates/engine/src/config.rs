@@ -1,5 +1,6 @@
 //! What a cluster is started with: its release, nodes, topics, clients and timings.
 
+mod clients;
 mod racks;
 mod settings;
 
@@ -21,11 +22,12 @@ use highwater_protocol::node_ids::NodeIds;
 use highwater_protocol::read::Isolation;
 use highwater_protocol::retention::Retention;
 use highwater_protocol::tiers::Tiering;
+use highwater_protocol::version::Release;
 use highwater_protocol::{BrokerId, BrokerList, BrokerSet, Generation, KafkaVersion, LeaderEpoch};
 
 use crate::application::GroupName;
 use crate::capacity::Capacity;
-use crate::group::GroupConfig;
+use crate::group::{GroupConfig, USUAL_CONSUMERS};
 use crate::mirror::MirrorConfig;
 use crate::table::SmallMap;
 
@@ -184,6 +186,9 @@ pub struct ClusterConfig {
     pub controllers: Controllers,
     /// The consumer group, if there is one.
     pub group: Option<GroupConfig>,
+    /// How many consumers there can be, if that is more than the group starts with.
+    #[doc(hidden)]
+    pub room_for_consumers: u8,
     /// The brokers' `node.id`.
     pub node_ids: NodeIds,
     /// `broker.rack` of the first broker and the first controller, the second ones, and so on. The list repeats.
@@ -222,6 +227,13 @@ pub struct ClusterConfig {
     /// The library whose defaults the producer starts with.
     #[doc(hidden)]
     pub client: Option<ClientLibrary>,
+    /// The version of the Java clients, unless they are the newest that support the brokers.
+    #[doc(hidden)]
+    pub client_release: Option<Release>,
+    /// Whether the run only finds the times of a stored link that counts steps. It has to take the steps that were
+    /// counted: its clients are those of a generation, and a load is left as it is before a fault.
+    #[doc(hidden)]
+    pub counts_steps: bool,
     /// The producer's timeouts that are set, and so take the place of a library's defaults.
     #[doc(hidden)]
     pub producer_timeouts: ProducerTimeouts,
@@ -257,6 +269,7 @@ impl Default for ClusterConfig {
             placement_seed: 0,
             controllers: Controllers::One,
             group: None,
+            room_for_consumers: USUAL_CONSUMERS,
             node_ids: NodeIds::default(),
             racks: Vec::new(),
             is_combined: false,
@@ -272,6 +285,8 @@ impl Default for ClusterConfig {
             max_poll_records: BTreeMap::new(),
             isolation_levels: Default::default(),
             client: None,
+            client_release: None,
+            counts_steps: false,
             capacity: Default::default(),
             creates_topics: Default::default(),
             added: Default::default(),

@@ -68,6 +68,8 @@ pub(crate) enum Timer {
     Writeback(BrokerId, PartitionId),
     /// The group coordinator looks for expired offsets.
     OffsetsRetention,
+    /// In a long run, all leaders look at the fetches that wait for records.
+    ParkedFetches,
     /// A follower has waited long enough for a response.
     ReplicaRequestTimeout { follower: BrokerId, leader: BrokerId },
 }
@@ -126,10 +128,16 @@ pub(crate) enum ClientTimer {
     Again,
     /// What it knows is as old as it may be (`metadata.max.age.ms`). Looked at when there are new partitions.
     MetadataTooOld,
+    /// The metadata of a consumer that waits at a former leader is as old as it may be.
+    MetadataMaxAge,
     /// Steady traffic writes its next record.
     Traffic(PartitionId),
     /// Slowed producers send their next record.
     SendBuffer(PartitionId),
+    /// A batch has waited for `linger.ms`.
+    Linger,
+    /// The application stops waiting for a batch.
+    Resend(BatchId),
 }
 
 /// What the controller does at a time.

@@ -15,7 +15,10 @@ use crate::processing::Processing;
 use crate::table::SmallMap;
 
 /// The most consumers of all groups together.
-pub const CONSUMERS_MAX: u8 = 8;
+pub const CONSUMERS_MAX: u8 = 32;
+/// How many consumers a cluster has room for, unless it is configured with more. Each of them costs time in every step.
+#[doc(hidden)]
+pub const USUAL_CONSUMERS: u8 = 8;
 
 /// When an application commits what it has read.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Default)]
@@ -63,10 +66,12 @@ pub struct GroupConfig {
     pub session_timeout: Millis,
     /// `max.poll.interval.ms`
     pub max_poll_interval: Millis,
-    /// When they commit.
-    pub commit: CommitTime,
+    /// When they commit. The default is [`CommitTime::Auto`] in a release, and [`CommitTime::After`] in a generation.
+    pub commit: Option<CommitTime>,
     /// How long the work on a record takes.
     pub each: Millis,
+    /// The microseconds that it takes in addition.
+    pub each_micros: u16,
     /// How long it takes on the first record of a partition, if that is not the same.
     pub first: Option<Millis>,
     /// How many records are worked on at the same time.
@@ -92,13 +97,20 @@ impl GroupConfig {
             never_resets: false,
             session_timeout: 45_000,
             max_poll_interval: 300_000,
-            commit: CommitTime::default(),
+            commit: None,
             each: 0,
+            each_micros: 0,
             first: None,
             workers: 1,
             queue: None,
             poison: Poison::default(),
         }
+    }
+
+    /// When the consumers of a running group commit.
+    #[must_use]
+    pub fn commit(&self) -> CommitTime {
+        self.commit.unwrap_or_default()
     }
 
     /// These settings without the features that a release lacks.
@@ -125,7 +137,7 @@ impl GroupConfig {
 
     /// An application that hands records to other threads builds the offsets that it commits.
     pub(crate) fn offset_source(&self) -> OffsetSource {
-        if self.commit != CommitTime::Auto && (self.queue.is_some() || self.workers > 1) {
+        if self.commit() != CommitTime::Auto && (self.queue.is_some() || self.workers > 1) {
             OffsetSource::Application
         } else {
             OffsetSource::Positions

@@ -13,6 +13,7 @@ use highwater_protocol::{LeaderEpoch, Offset, PartitionId, RecordId};
 use crate::application::{ApplicationSettings, GroupName};
 use crate::client::member::GroupConsumer;
 use crate::cluster::Cluster;
+use crate::consumer::LogEdge;
 use crate::group::GroupConfig;
 use crate::ids::BatchId;
 use crate::processing::{Processing, RATE_WINDOW};
@@ -245,6 +246,8 @@ impl<'a> GroupStatus<'a> {
     pub fn missed_bytes(self, record: RecordId) -> u64 {
         if self.has_applied(record) {
             self.results().missed_bytes.get(&(record, 1)).copied().unwrap_or(0)
+        } else if self.begins_after(record) {
+            0
         } else {
             let deleted = self.cluster.ledger.sizes.deleted(record);
             let missed = self.read_of(record).map_or(0, |read| read.missed);
@@ -293,6 +296,22 @@ impl<'a> GroupStatus<'a> {
         self.isolation() == Isolation::ReadCommitted && self.cluster.ledger.is_aborted(record)
     }
 
+    /// Whether a record was preloaded before the offset at which the group begins to read.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn begins_after(self, record: RecordId) -> bool {
+        let (ledger, preloads) = (&self.cluster.ledger, self.cluster.config.preloads.len());
+        let found = (preloads > 0).then(|| ledger.batch_of(record)).flatten();
+        let Some((id, index)) = found.filter(|(id, _)| usize::from(id.0) < preloads) else {
+            return false;
+        };
+        let batch = ledger.batch(id);
+        match self.results().began.get(&batch.partition).zip(batch.acked_append) {
+            Some((began, append)) => append.first.plus(index) < *began,
+            None => self.config().reset == LogEdge::Latest,
+        }
+    }
+
     /// The records that the group has sent to its dead letter queue, in order.
     #[doc(hidden)]
     #[must_use]
@@ -335,6 +354,7 @@ impl<'a> GroupStatus<'a> {
         move |offset, record| {
             Some(offset) < next
                 && self.has_to_process(record)
+                && !self.begins_after(record)
                 && !log.is_some_and(|log| log.has_gap(offset))
                 && !self.is_processing(id, offset)
                 && !self

@@ -40,7 +40,7 @@ pub const RECORDS_MAX: u32 = 20_000;
 /// The most offset commits of one run.
 #[doc(hidden)]
 pub const COMMITS_MAX: u32 = 25_000;
-/// Further repetitions of an offset commit are told apart by a number.
+/// Further repetitions of a record are told apart by a number.
 const PRIMES_MAX: usize = 100;
 const _: () = assert!(2 * RECORDS_MAX + COMMITS_MAX <= u16::MAX as u32);
 
@@ -308,15 +308,35 @@ impl Ledger {
         if COMMITS_MAX <= self.commit_count() {
             return None;
         }
-        let plain = format!("{read}={}", commit.offset);
         // A group that lost a commit makes it again. In a long outage it retries thousands of times.
-        let mut primed = (0..PRIMES_MAX).map(|count| plain.clone() + &"'".repeat(count));
-        let name = primed
-            .find(|it| self.by_name(it).is_none())
-            .unwrap_or_else(|| format!("{plain}'{}", self.records));
+        let name = self.unused_name(&format!("{read}={}", commit.offset));
         let batch = self.open(name.into(), 1, to, Acks::All);
         self.outside.commits.insert(batch, commit);
         Some(batch)
+    }
+
+    /// `m`, `m'`, `m''` and so on.
+    pub(crate) fn unused_name(&self, plain: &str) -> String {
+        let mut primed = (0..PRIMES_MAX).map(|count| plain.to_owned() + &"'".repeat(count));
+        let unused = primed.find(|name| self.by_name(name).is_none());
+        unused.unwrap_or_else(|| format!("{plain}'{}", self.records))
+    }
+
+    /// Opens a batch with which the application sends the records of another one again.
+    pub(crate) fn open_copy(&mut self, original: BatchId, now: Millis) -> BatchId {
+        let Batch { name, first, count, partition, acks, .. } = self.batch(original).clone();
+        let copy = self.open(self.unused_name(&name).into(), count, partition, acks);
+        for index in 0..count {
+            let [record, repeated] =
+                [self.batch(copy).first, first].map(|id| RecordId(id.0 + index));
+            self.outside.copies.insert(record, repeated);
+            self.sizes.push_like(record, repeated);
+        }
+        if let Some(key) = self.keys.get(&original).cloned() {
+            self.keys.insert(copy, key);
+        }
+        self.send_times.insert(copy, (now, now));
+        copy
     }
 
     /// The offset commit that a record is.

@@ -117,6 +117,23 @@ impl Cluster {
         duplicated
     }
 
+    /// The most copies that the same logs have of one record.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn most_copies(&self, partition: PartitionId) -> u32 {
+        let duplicated = self.duplicated_records(partition);
+        let in_log = |log: &ReplicaLog| {
+            let mut copies = BTreeMap::new();
+            let events =
+                log.entries().iter().map(|entry| self.ledger.outside.event_of(entry.record));
+            for event in events.filter(|event| duplicated.contains(event)) {
+                *copies.entry(event).or_insert(0) += 1;
+            }
+            copies.into_values().max()
+        };
+        self.deciding_logs(partition).filter_map(in_log).max().unwrap_or(1)
+    }
+
     /// How many records of the traffic first appear in the leader's log after one that their producer sent later.
     #[doc(hidden)]
     #[must_use]

@@ -41,7 +41,7 @@ pub struct InFlight {
 }
 
 impl InFlight {
-    fn is_between(&self, a: Node, b: Node) -> bool {
+    pub(crate) fn is_between(&self, a: Node, b: Node) -> bool {
         (self.from, self.to) == (a, b) || (self.from, self.to) == (b, a)
     }
 }
@@ -197,7 +197,9 @@ pub(crate) struct Network {
     pub(crate) listening: BrokerSet,
     /// Since when each broker's last process has done that.
     pub(crate) listening_since: SmallMap<BrokerId, Millis>,
-    /// Those of them that have metadata to give to clients.
+    /// When each broker's process was last killed.
+    pub(crate) killed_at: SmallMap<BrokerId, Millis>,
+    /// The listening brokers that have metadata to give to clients.
     pub(crate) informed: BrokerSet,
     /// Brokers whose connections are open and silent.
     pub(crate) frozen: BrokerSet,

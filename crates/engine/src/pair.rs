@@ -22,7 +22,7 @@ pub use state::{MirrorState, Pair};
 
 use crate::capacity::FastForward;
 use crate::cluster::{Activity, Cluster, SteadyTime, StepKind, is_routine};
-use crate::command::{Command, Refusal};
+use crate::command::{Command, PairCommand, Refusal};
 use crate::digest::StableHasher;
 use crate::event::{Event, Fact, HighWatermarkCause};
 use crate::fact::Category;
@@ -263,8 +263,34 @@ impl Clusters {
         self.pair().map_or_else(|| self.source.check(command), |it| it.check(command))
     }
 
+    /// Takes one of the steps that divide a load before a command, which [`Clusters::submit`] takes all at once. Returns false
+    /// if none is left, or if the command would be refused.
+    pub fn prepare(&mut self, command: &Command, out: &mut Events) -> bool {
+        if !self.has_sizes() || self.check(command).is_err() {
+            return false;
+        }
+        let (site, command) = match self.route(command) {
+            (_, command @ Command::Pair(PairCommand::StopCluster(site, _))) => (*site, command),
+            routed => routed,
+        };
+        let Some(mut turn) = self.turn(out) else {
+            return Rc::make_mut(&mut self.source).prepare(command, &mut out[0]);
+        };
+        let cluster = if site == Site::Source { &mut turn.source } else { &mut turn.target };
+        let has_stepped = cluster.prepare(command, &mut turn.out[site as usize]);
+        if let Some(leader) = turn.source.refinement.mirrored {
+            turn.fetch_at_once(leader);
+            turn.source.refinement.mirrored = None;
+        }
+        if has_stepped {
+            turn.run_mirror(false, false);
+        }
+        has_stepped
+    }
+
     /// As [`Cluster::submit`].
     pub fn submit(&mut self, command: &Command, out: &mut Events) -> Result<(), Refusal> {
+        while self.prepare(command, out) {}
         match self.turn(out) {
             Some(mut turn) => turn.submit(command),
             None => Rc::make_mut(&mut self.source).submit(command, &mut out[0]),

@@ -47,6 +47,10 @@ pub struct Processing {
     pub(crate) began: SmallMap<PartitionId, Offset>,
     /// Records in the dead letter queue.
     pub(crate) dead_letters: Vec<RecordId>,
+    /// How many thousandths of Kafka's records the group has processed in each partition, until it reaches one that fails.
+    pub(crate) before_failure: SmallMap<PartitionId, u64>,
+    /// The record with a size that has the failing one.
+    pub(crate) failing: SmallMap<PartitionId, RecordId>,
     /// Records whose effect came with a snapshot.
     pub(crate) restored: SmallSet<RecordId>,
     /// When records were finished, back to the start of the rate window.

@@ -35,6 +35,7 @@ impl Cluster {
         }
         self.producer.pending.is_empty()
             && self.traffic().buffers.is_empty()
+            && self.traffic().buffered() == 0
             && self.transaction_coordinator.is_idle()
             && self.brokers.iter().all(|broker| {
                 let waits = matches!(broker.process, Process::Starting | Process::ShuttingDown);
@@ -78,6 +79,9 @@ impl Cluster {
                 | ClientTimer::RefreshMetadata
                 | ClientTimer::Traffic(_)
                 | ClientTimer::SendBuffer(_)
+                | ClientTimer::Linger
+                | ClientTimer::MetadataMaxAge
+                | ClientTimer::Resend(_)
                 | ClientTimer::MetadataTooOld => true,
             },
             Timer::Controller(ControllerTimer::SessionScan) => {
@@ -94,6 +98,7 @@ impl Cluster {
             | Timer::Transactions
             | Timer::ReplicaRequestTimeout { .. }
             | Timer::Writeback(..)
+            | Timer::ParkedFetches
             | Timer::OffsetsRetention => true,
             Timer::FetchTimeout(id, since) => !self.is_frozen_since(*id, *since),
             Timer::UncleanRecovery(_) => false,

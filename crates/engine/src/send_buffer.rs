@@ -28,6 +28,7 @@ pub(crate) struct SendBuffer {
     pub(crate) slowest: Option<SlowestReplica>,
     /// Whether the writes to the leader exceed what it can append, even if it fetched nothing.
     pub(crate) saturates_leader: bool,
+    pub(crate) is_limited_by_producers: bool,
     pub(crate) rates: BufferRates,
     /// The bytes per second that the application gets into the buffer, on average.
     pub(crate) inflow: u64,
@@ -54,6 +55,7 @@ impl SendBuffer {
             acks,
             slowest: None,
             saturates_leader: false,
+            is_limited_by_producers: false,
             rates: BufferRates::default(),
             inflow: 0,
             interval: 0,

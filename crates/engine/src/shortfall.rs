@@ -12,6 +12,8 @@ pub enum BlockCause {
     SlowReplica,
     /// The producer reaches no broker, and has no metadata.
     NoMetadata,
+    /// The application waits for the ack of its last record.
+    Ack,
 }
 
 /// When `send()` began to block.
@@ -36,7 +38,9 @@ pub struct Shortfall {
     pub timeouts: u64,
     /// For how long `send()` was blocked.
     pub blocked: Millis,
-    /// When and why it began to.
+    /// The longest time for which a record stayed in a source that waits.
+    pub source_wait: Millis,
+    /// When and why `send()` began to block.
     pub first_block: Option<Block>,
     /// The rate that all traffic achieved when it was furthest below the offered rate.
     pub achieved_rate: u64,

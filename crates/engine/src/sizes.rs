@@ -27,6 +27,8 @@ struct RecordSize {
     interval: Millis,
     /// The size of each of Kafka's records in it.
     record_bytes: u64,
+    /// How much longer those waited for their acks, in their batches and behind other requests.
+    wait: Millis,
 }
 
 impl RecordSize {
@@ -84,14 +86,46 @@ impl Sizes {
                 original: bytes,
                 interval: 0,
                 record_bytes,
+                wait: 0,
             }
         }));
     }
 
     /// Notes how often a load wrote the records of the newest batch, and how large Kafka's records in them are.
-    pub(crate) fn note_load(&mut self, first: RecordId, interval: Millis, record_bytes: u64) {
+    pub(crate) fn note_load(
+        &mut self,
+        first: RecordId,
+        interval: Millis,
+        record_bytes: u64,
+        wait: Millis,
+    ) {
         for size in &mut self.0[first.0 as usize..] {
-            (size.interval, size.record_bytes) = (interval, record_bytes);
+            (size.interval, size.record_bytes, size.wait) = (interval, record_bytes, wait);
+        }
+    }
+
+    /// How much longer than a record Kafka's records in it waited for their acks.
+    pub(crate) fn wait(&self, record: RecordId) -> Millis {
+        self.0.get(record.0 as usize).map_or(0, |size| size.wait)
+    }
+
+    /// Gives the newest record the size of another one, if that has a size.
+    pub(crate) fn push_like(&mut self, newest: RecordId, other: RecordId) {
+        if let Some(&size) = self.0.get(other.0 as usize).filter(|size| size.bytes > 0) {
+            self.0.resize(newest.0 as usize, RecordSize::default());
+            self.0.push(size);
+        }
+    }
+
+    /// Moves bytes from the records of a batch that no log has to the newest record.
+    pub(crate) fn split_off(&mut self, first: RecordId, count: u32, newest: RecordId, bytes: u64) {
+        let records = first.0..first.0 + count;
+        let rest = records.clone().map(|id| self.of(RecordId(id))).sum::<u64>() - bytes;
+        self.push_like(newest, first);
+        let shares = records.zip(0..).map(|(id, index)| (id, (rest + index) / u64::from(count)));
+        for (id, bytes) in shares.chain([(newest.0, bytes)]) {
+            let size = &mut self.0[id as usize];
+            (size.bytes, size.weight, size.original) = (bytes, bytes, bytes);
         }
     }
 

@@ -71,7 +71,7 @@ impl Cluster {
     /// A [`ConfigError`] that says what does not fit.
     pub fn start(config: ClusterConfig) -> Result<Cluster, ConfigError> {
         validate(&config, config.creates_topics)?;
-        let kafka = config.kafka;
+        let kafka = config.kafka_with_clients();
         let controller = first_controller(&config, kafka);
         let image = Rc::clone(controller.image());
         let brokers = config.brokers.iter().map(|id| first_broker(*id, &image)).collect();
@@ -96,6 +96,7 @@ impl Cluster {
             backlog: Default::default(),
             unread: Vec::new(),
             recoveries: Default::default(),
+            refinement: Default::default(),
             ledger: Ledger::default(),
             checks: Checks::default(),
             events: (0, 0),
@@ -213,6 +214,9 @@ impl Cluster {
         let rebalances = self.config().auto_leader_rebalance && self.kafka.has_preferred_task();
         if let Some(period) = preferred_task_period(rebalances) {
             self.effects.timer(period, Timer::Controller(ControllerTimer::PreferredTask));
+        }
+        if self.config.saves_steps() {
+            self.schedule_parked_fetches();
         }
         self.settle(&mut Handling::of(None, &mut unseen));
         self.agenda.forget_the_past();

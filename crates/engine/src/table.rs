@@ -255,6 +255,11 @@ impl<K: Ord, V> Queue<K, V> {
         entry.map(|(_, value)| value)
     }
 
+    pub(crate) fn get(&self, key: &K) -> Option<&V> {
+        let index = self.0.binary_search_by(|(known, _)| known.cmp(key)).ok()?;
+        Some(&self.0[index].1)
+    }
+
     /// Takes the next thing out.
     pub(crate) fn pop_first(&mut self) -> Option<(K, V)> {
         self.0.pop_front()

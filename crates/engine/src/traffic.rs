@@ -6,6 +6,7 @@ mod source;
 #[doc(hidden)]
 pub use highwater_protocol::backpressure::Producers;
 use highwater_protocol::bandwidth::LimitedBy;
+use highwater_protocol::batching::Pipeline;
 use highwater_protocol::client_library::ClientLibrary;
 use highwater_protocol::lag::Millis;
 use highwater_protocol::partitioner::partition_of_key;
@@ -19,16 +20,22 @@ pub use crate::shortfall::{Block, BlockCause, Shortfall};
 use crate::table::{SmallMap, SmallSet};
 #[doc(hidden)]
 pub use blocking::BufferUse;
-pub(crate) use source::{Conditions, Congestion, PartitionQueue, Source};
+pub(crate) use source::{Conditions, Congestion, Part, PartitionQueue, Source, Write};
 
-/// The highest rate at which each record is simulated, in records per second.
-pub const RATE_MAX: u32 = 100;
+/// The highest rate at which a run can simulate each record, in records per second.
+pub const RATE_MAX: u32 = 2_000;
 /// The highest rate, in records per second.
 #[doc(hidden)]
 pub const RECORD_RATE_MAX: u32 = 1_000_000;
 /// The size of a record, unless the traffic states one.
 #[doc(hidden)]
 pub const RECORD_SIZE: u32 = 1_000;
+/// The largest record. Above 1 MiB, `max.request.size` and `message.max.bytes` are assumed to have been raised.
+#[doc(hidden)]
+pub const RECORD_SIZE_MAX: u32 = 16 << 20;
+
+/// More keys are assumed to give all partitions equal shares.
+const HASHED_KEYS_MAX: u32 = 10_000;
 
 /// What the names of its batches begin with. No scenario can give a record such a name.
 pub(crate) const NAME_PREFIX: char = '#';
@@ -56,7 +63,7 @@ pub enum Partitioning {
 
 impl Partitioning {
     /// The most keys.
-    pub const KEYS_MAX: u32 = 10_000;
+    pub const KEYS_MAX: u32 = 1_000_000_000;
 
     /// The key of the record with this index.
     #[must_use]
@@ -89,7 +96,7 @@ pub struct TrafficPlan {
     pub bytes: Option<u64>,
     /// The size of each record, if it is stated.
     pub record_size: Option<u32>,
-    /// Who writes the records. `None` stands for so many producers that they keep their rate.
+    /// Who writes the records. Without them a release assumes a few, and a generation [`Producers::UNLIMITED`].
     pub producers: Option<Producers>,
 }
 
@@ -101,6 +108,20 @@ impl TrafficPlan {
         self.record_size.map_or(default, u64::from)
     }
 
+    /// How many keys each of so many partitions gets. Without keys, each partition that is used gets 1.
+    pub(crate) fn keys_by_partition(&self, partitions: u32) -> Vec<u32> {
+        let mut keys = vec![0; partitions.max(1) as usize];
+        match self.partitioning {
+            Some(by_key @ Partitioning::Keys(count @ ..=HASHED_KEYS_MAX)) => {
+                (0..count)
+                    .for_each(|index| keys[by_key.partition(index, partitions) as usize] += 1);
+            }
+            Some(_) => keys.fill(1),
+            None => keys[0] = 1,
+        }
+        keys
+    }
+
     /// The bytes per second.
     #[must_use]
     pub fn byte_rate(&self) -> u64 {
@@ -110,10 +131,7 @@ impl TrafficPlan {
     /// Whether the traffic needs sizes in any run. Otherwise a short run simulates each of its records.
     #[must_use]
     pub fn needs_sizes(&self) -> bool {
-        self.bytes.is_some()
-            || self.record_size.is_some()
-            || self.producers.is_some()
-            || self.traffic.rate > RATE_MAX
+        self.bytes.is_some() || self.producers.is_some() || self.traffic.rate > RATE_MAX
     }
 }
 
@@ -153,6 +171,8 @@ pub struct Slowdown {
     pub limited_by: LimitedBy,
     /// Whether the broker is the leader, and can't append any faster.
     pub is_leader: bool,
+    /// Whether no broker is slow, and the producers' batches are too few or too small for the usual round trips.
+    pub is_of_producers: bool,
     /// Whether every write reaches `delivery.timeout.ms`.
     pub is_expiring: bool,
 }
@@ -205,6 +225,27 @@ impl TrafficState {
         self.sources.values().map(|source| source.plan)
     }
 
+    /// The producers of the traffic that names none.
+    #[doc(hidden)]
+    pub fn assumed_producers(&self) -> impl Iterator<Item = Producers> {
+        let unnamed = self.sources.values().filter(|source| source.plan.producers.is_none());
+        unnamed.filter_map(Source::producers)
+    }
+
+    /// The most that a record waits in its producer and behind other requests while no broker is slow.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn usual_wait(&self) -> Millis {
+        self.sources.values().map(|source| source.usual_wait).fold(0, Ord::max)
+    }
+
+    /// The bytes that are due, and that the applications have yet to read from sources that wait.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn bytes_in_sources(&self) -> u64 {
+        self.sources.values().filter(|it| it.waits).map(|source| source.blocking.backlog).sum()
+    }
+
     /// Whether the producer has sent most records without keys elsewhere while a partition took no writes.
     #[doc(hidden)]
     #[must_use]
@@ -243,9 +284,9 @@ impl TrafficState {
     #[must_use]
     pub fn shortfall(&self) -> Shortfall {
         const BRIEF_MS: Millis = 5_000;
-        let Shortfall { time, expired, never_sent, timed_out, .. } = self.shortfall;
+        let Shortfall { time, expired, never_sent, timed_out, source_wait, .. } = self.shortfall;
         let is_absorbed = time <= BRIEF_MS
-            && expired + never_sent + timed_out == 0
+            && expired + never_sent + timed_out + source_wait == 0
             && self.slowdowns().next().is_none();
         if is_absorbed { Shortfall::default() } else { self.shortfall }
     }
@@ -261,6 +302,7 @@ impl TrafficState {
                 offered: buffer.rates.offered,
                 limited_by: slowest.share.limited_by,
                 is_leader: buffer.saturates_leader,
+                is_of_producers: buffer.is_limited_by_producers,
                 is_expiring: buffer.expires_every_write(),
             })
         })
@@ -325,11 +367,19 @@ pub(crate) struct OpenBatch {
     pub(crate) acks: Acks,
     pub(crate) client: Option<ClientLibrary>,
     pub(crate) retries: Option<u32>,
-    /// The bytes of each of Kafka's records.
-    pub(crate) record_bytes: u64,
+    pub(crate) pipeline: Pipeline,
+    /// With sizes, how much longer than the simulated record Kafka's records wait for their acks.
+    pub(crate) wait: Millis,
     pub(crate) count: u32,
     /// The size of its records; 0 if they have no sizes.
     pub(crate) bytes: u64,
     /// When the first record and the latest one were written.
     pub(crate) written: (Millis, Millis),
+}
+
+impl OpenBatch {
+    /// When the batch has waited for `linger.ms`. A record with a size stands for batches that have done so already.
+    pub(crate) fn ready_at(&self) -> Millis {
+        self.written.0 + if self.bytes == 0 { self.pipeline.linger } else { 0 }
+    }
 }

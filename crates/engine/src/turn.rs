@@ -70,6 +70,15 @@ impl Turn<'_> {
         self.network.reaches(self.node, broker)
     }
 
+    /// A consumer that has learned of a new leader stops waiting for the former one, if that has not learned of it.
+    pub(crate) fn leave_isolated_broker(&mut self, waits_for: &mut Option<BrokerId>) {
+        let is_isolated = |broker: &mut BrokerId| {
+            self.config.has_default_clients()
+                && self.network.is_cut(Node::Broker(*broker), Node::Controller)
+        };
+        self.hosts.storage.assumes_fresh_metadata |= waits_for.take_if(is_isolated).is_some();
+    }
+
     /// A client will have something to do.
     pub(crate) fn remind(&mut self, at: Millis, timer: ClientTimer) {
         self.effects.timer(at, Timer::Client(self.node, timer));

@@ -34,6 +34,8 @@ pub(crate) struct WaitLog {
     pub(crate) created_at: (Millis, RunTime),
     /// The finished records, in the order in which they were finished.
     pub(crate) finished: Vec<FinishedRecord>,
+    /// The longest wait of the bytes that were read from the middle of a record, which retention may delete before it is finished.
+    pub(crate) longest_in_part: Millis,
     /// For each partition, the nodes' time at the last skip during which the subscriber got none of its records.
     pub(crate) stalled_skips: SmallMap<PartitionId, Millis>,
 }

@@ -253,6 +253,10 @@ impl Cluster {
         for (record, wait) in backlog {
             waits.add(*record, *wait, &self.ledger);
         }
+        let in_part = self.ledger.waits.get(&subscriber).map_or(0, |log| log.longest_in_part);
+        let forgotten = in_part.saturating_sub(waits.longest);
+        waits.longest += forgotten;
+        waits.longest_after_commit += forgotten;
         waits
     }
 

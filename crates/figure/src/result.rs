@@ -50,7 +50,9 @@ impl Figure {
             Some(_) => &[Remark::OffsetsTopic, Remark::Assumptions],
             None => &Remark::ALL,
         };
-        let remarks = take.storyboard.remarks(kinds, &result.now.assessment.outcome, lang);
+        // A figure shows the producer's `acks` in its picture.
+        let kinds = Vec::from_iter(kinds.iter().copied().filter(|kind| *kind != Remark::Clients));
+        let remarks = take.storyboard.remarks(&kinds, &result.now.assessment.outcome, lang);
         (!remarks.is_empty()).then(|| remarks.join(" "))
     }
 }

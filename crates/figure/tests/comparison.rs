@@ -55,12 +55,20 @@ fn starting_scenarios() -> Vec<&'static str> {
     names.filter(|name| *name != "+").collect()
 }
 
-/// The brokers that were stopped, by the run's events. One that halts rather than truncate is an outcome.
+/// The brokers that were stopped, by the run's events. One that halts rather than truncate, or because writes have
+/// filled its disk, is an outcome.
 fn stopped(take: &Take) -> Vec<u8> {
     let facts = Vec::from_iter(take.timeline().events().map(|it| &it.fact));
+    let is_filled =
+        |fact: &Fact, id| matches!(fact, Fact::DiskFilled { broker, .. } if *broker == id);
     let stops =
         facts.iter().enumerate().filter_map(|(at, fact)| match (fact, facts[..at].last()) {
             (_, Some(Fact::CutRefused { .. })) => None,
+            (Fact::Stopped { broker, .. }, Some(Fact::HaltedByLogDir { .. }))
+                if facts[..at].iter().any(|it| is_filled(it, *broker)) =>
+            {
+                None
+            }
             (Fact::Stopped { broker, .. }, _) => Some(broker.0),
             _ => None,
         });

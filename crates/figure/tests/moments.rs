@@ -127,8 +127,8 @@ fn a_leader_that_is_saturated_without_a_fault_has_a_result_that_names_its_networ
     });
     expect![[r#"
         Brokers: 3. One replica, min.insync.replicas=1.
-        Records: nothing is lost. Writes: they pile up at a saturated leader; 3.6 GB of writes have an unknown result; writes slow down from 20 MB/s to 10 MB/s for 10 min; 3.6 GB expired. Broker 0, the leader, could not append the writes as fast as they came, under any acks.
+        Records: nothing is lost. Writes: they go on, but an ack takes 6.7 s; the application blocks after 6 s with a full buffer; writes slow down from 20 MB/s to 10 MB/s for 10 min; 5.9 GB never sent. Broker 0, the leader, could not append the writes as fast as they came, under any acks.
 
         Brokers: 3. One replica, min.insync.replicas=1.
-        Records: nothing is lost. Writes: a write can wait 120 s in the producer's buffer; writes slow down from 20 MB/s to 10 MB/s for 10 min; 3.6 GB expired. Broker 0, the leader, could not append the writes as fast as they came, under any acks."#]].assert_eq(&texts.join("\n\n"));
+        Records: nothing is lost. Writes: a write can wait 6.7 s in the producer's buffer; the application blocks after 6 s with a full buffer; writes slow down from 20 MB/s to 10 MB/s for 10 min; 5.9 GB never sent. Broker 0, the leader, could not append the writes as fast as they came, under any acks."#]].assert_eq(&texts.join("\n\n"));
 }

@@ -61,7 +61,8 @@ fn runs_that_cannot_be_compared() {
     );
     assert_warns(&followers.replace("followers", "first-broker,second-broker"), &[]);
 
-    let waits = script("controls min;stop 2 clean;until isr-settled;produce m;until acked m");
+    let waits =
+        script("controls min;stop 2 clean;until isr-settled;produce m retries=0;until acked m");
     assert_warns(&waits, &[(8, "With min=3, min=4, min=5:")]);
     assert_warns(&waits.replace("acked", "answered"), &[]);
 }
@@ -184,7 +185,7 @@ fn lines_that_play_differently_than_they_read() {
             "after auto.offset.reset=earliest",
         ),
         (
-            "controls rf;stop first-broker clean;wait 5s;produce m;until answered m;start all;wait 20s",
+            "controls rf;stop first-broker clean;wait 5s;produce m retries=0;until answered m;start all;wait 20s",
             5,
             "With rf=1: An `until` waits",
             "until answered m",
@@ -230,8 +231,9 @@ fn a_caption_about_an_ack_is_not_shown_without_acks() {
 
 #[test]
 fn a_write_that_outwaits_an_offline_partition_is_no_gain() {
-    let text =
-        script("stop 0 clean;wait 5s;stop 1 clean;wait 5s;produce m;wait 5s;start all;wait 20s");
+    let text = script(
+        "stop 0 clean;wait 5s;stop 1 clean;wait 5s;produce m retries=0;wait 5s;start all;wait 20s",
+    );
     let mut figure = Figure::parse(&text, Settings::NONE).unwrap();
     figure.move_control(Settings::read("rf=1").unwrap(), Lang::En);
     let comparison = figure.comparison().unwrap().result.comparison().unwrap();
@@ -256,8 +258,8 @@ fn a_minimum_above_two_gets_no_credit_for_a_second_copy() {
 #[test]
 fn a_write_that_waits_for_a_leader_delays_the_next_fault_and_has_another_error() {
     let text = script(
-        "stop first-broker crash;wait 25s;produce m2;until answered m2;stop second-broker crash;wait 25s;\
-         produce m3;until answered m3;say \"Too few replicas.\" if refused m3",
+        "stop first-broker crash;wait 25s;produce m2 retries=0;until answered m2;stop second-broker crash;wait 25s;\
+         produce m3 retries=0;until answered m3;say \"Too few replicas.\" if refused m3",
     )
     .replace("cluster", "controls rf\ncluster");
     assert_warns(

@@ -3,9 +3,12 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.IntFunction;
@@ -28,6 +31,8 @@ final class Load {
     private final AtomicLong acknowledged = new AtomicLong();
     private final AtomicLong failed = new AtomicLong();
     private final AtomicLong neverSent = new AtomicLong();
+    /** How many acks took each number of milliseconds. */
+    private final Map<Long, Long> ackTimes = new ConcurrentSkipListMap<>();
 
     /** {@code fill TOPIC PARTITION BYTES RECORD_BYTES} */
     String fill(String servers, String[] words) throws Exception {
@@ -45,8 +50,8 @@ final class Load {
     }
 
     /**
-     * {@code load TOPIC FIRST_PARTITION PARTITIONS KEYS BYTES_PER_SECOND RECORD_BYTES PRODUCERS NAME=VALUE,…}. With 0
-     * producers, one with large batches stands for many, and uses the partitions in turn.
+     * {@code load TOPIC FIRST_PARTITION PARTITIONS KEYS BYTES_PER_SECOND RECORD_BYTES PRODUCERS NAME=VALUE,… PATIENCE_MS
+     * SOURCE_WAITS}. With 0 producers, one with large batches stands for many, and uses the partitions in turn.
      */
     String start(String servers, String[] words) {
         String topic = words[1];
@@ -66,11 +71,13 @@ final class Load {
             settings.put(setting.split("=")[0], setting.split("=")[1]);
         }
         long interval = 1_000_000_000L * size * Math.max(1, count) / Long.parseLong(words[5]);
+        long patience = Long.parseLong(words[9]);
+        boolean sourceWaits = Boolean.parseBoolean(words[10]);
         List<Future<?>> writers = new ArrayList<>();
         for (int index = 0; index < Math.max(1, count); index++) {
             var producer = producer(servers, topic + "-" + first + " " + index, settings);
             producer.partitionsFor(topic);
-            writers.add(threads.submit(() -> write(producer, records, size, interval)));
+            writers.add(threads.submit(() -> write(producer, records, size, interval, patience, sourceWaits)));
         }
         List<Future<?>> replaced = running.put(topic + "-" + first, writers);
         if (replaced != null) {
@@ -79,25 +86,59 @@ final class Load {
         return "";
     }
 
-    /** An application with one thread, which skips the writes that fall due while {@code send()} blocks. */
-    private void write(KafkaProducer<byte[], byte[]> producer, IntFunction<ProducerRecord<byte[], byte[]>> records, int size, long interval) {
+    /**
+     * An application with one thread, which skips the writes that fall due while it is blocked, unless their source waits.
+     * With any patience, it waits so many milliseconds for each result, and then sends the record again.
+     */
+    private Void write(
+            KafkaProducer<byte[], byte[]> producer,
+            IntFunction<ProducerRecord<byte[], byte[]>> records,
+            int size,
+            long interval,
+            long patience,
+            boolean sourceWaits)
+            throws InterruptedException {
         long due = System.nanoTime();
         for (int index = 0; !Thread.currentThread().isInterrupted(); index++) {
             LockSupport.parkNanos(due - System.nanoTime());
-            producer.send(records.apply(index), (metadata, error) -> (error == null ? acknowledged : failed).addAndGet(size));
+            CountDownLatch result;
+            do {
+                result = send(producer, records.apply(index), size);
+            } while (patience > 0 && !result.await(patience, TimeUnit.MILLISECONDS));
             due += interval;
             long delay = System.nanoTime() - due;
-            if (delay > DELAY_MAX_NANOS) {
+            if (!sourceWaits && delay > DELAY_MAX_NANOS) {
                 long missed = delay / interval;
                 neverSent.addAndGet(missed * size);
                 due += missed * interval;
             }
         }
+        return null;
     }
 
-    /** The bytes that were acknowledged, that failed, and that were never sent. */
+    private CountDownLatch send(KafkaProducer<byte[], byte[]> producer, ProducerRecord<byte[], byte[]> record, int size) {
+        var result = new CountDownLatch(1);
+        long sentAt = System.nanoTime();
+        producer.send(record, (metadata, error) -> {
+            (error == null ? acknowledged : failed).addAndGet(size);
+            if (error == null) {
+                ackTimes.merge((System.nanoTime() - sentAt) / 1_000_000, 1L, Long::sum);
+            }
+            result.countDown();
+        });
+        return result;
+    }
+
+    /** The bytes that were acknowledged, that failed, and that were never sent, and the median ack in milliseconds. */
     String totals() {
-        return acknowledged + " " + failed + " " + neverSent;
+        long left = ackTimes.values().stream().mapToLong(count -> count).sum() / 2;
+        long median = 0;
+        for (var times = ackTimes.entrySet().iterator(); left >= 0 && times.hasNext(); ) {
+            var time = times.next();
+            median = time.getKey();
+            left -= time.getValue();
+        }
+        return acknowledged + " " + failed + " " + neverSent + " " + median;
     }
 
     void stop() {

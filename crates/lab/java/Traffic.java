@@ -22,7 +22,7 @@ final class Traffic {
     final Times sent = new Times();
     final Times acked = new Times();
 
-    /** {@code traffic TOPIC PARTITION RATE SETTINGS} */
+    /** {@code traffic TOPIC PARTITION RATE SETTINGS PADDING_BYTES} */
     String start(String servers, String[] words, BiConsumer<String, Exception> onResult) {
         KafkaProducer<String, String> producer = producers.computeIfAbsent(words[4], settings -> {
             Properties properties = new Properties();
@@ -34,10 +34,14 @@ final class Traffic {
         });
         producer.partitionsFor(words[1]);
         String partition = words[1] + "-" + words[2];
+        byte[] padding = new byte[Integer.parseInt(words[5])];
         Runnable write = () -> {
             String name = "#" + (written.size() + 1);
             written.put(name, partition);
             ProducerRecord<String, String> record = new ProducerRecord<>(words[1], Integer.valueOf(words[2]), null, name);
+            if (padding.length > 0) {
+                record.headers().add("padding", padding);
+            }
             try {
                 sent.add(name);
                 producer.send(record, (metadata, error) -> {

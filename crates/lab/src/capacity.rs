@@ -9,7 +9,9 @@ use highwater_engine::host::HostAction;
 use highwater_engine::traffic::{Partitioning, TrafficPlan};
 use highwater_protocol::BrokerId;
 use highwater_protocol::backpressure::Producers;
+use highwater_protocol::buffer::SendMode;
 use highwater_protocol::throttle::WINDOW;
+use highwater_scenario::Settings;
 use highwater_scenario::model::Scenario;
 
 use crate::clients::{Clients, Reply};
@@ -29,7 +31,15 @@ const LARGE_RECORD: u64 = 10_000;
 const PRODUCERS_MAX: u32 = 8;
 
 fn producers(scenario: &Scenario) -> impl Iterator<Item = Producers> {
-    commands(scenario).filter_map(|command| command.traffic_plan()?.producers)
+    commands(scenario).filter_map(|command| producers_of(command.traffic_plan()?, scenario))
+}
+
+/// The producers that the engine gives traffic, unless they are unlimited.
+fn producers_of(plan: TrafficPlan, scenario: &Scenario) -> Option<Producers> {
+    let (config, (topic, _)) =
+        (Settings::NONE.config(scenario), scenario.partition(plan.traffic.partition)?);
+    (!config.has_unlimited_producers(plan))
+        .then(|| config.pipeline(plan, topic.partitions as u32).producers)
 }
 
 /// The bytes of each real record, as the first traffic has them.
@@ -144,6 +154,7 @@ pub(crate) fn set_limit(
 
 pub(crate) fn start_traffic(
     plan: TrafficPlan,
+    settings: &str,
     scenario: &Scenario,
     clients: &mut Clients,
 ) -> LabResult<()> {
@@ -151,29 +162,16 @@ pub(crate) fn start_traffic(
     let partitions = plan.partitioning.map_or(1, |_| topic.partitions);
     let keys = if let Some(Partitioning::Keys(count)) = plan.partitioning { count } else { 0 };
     let (rate, size) = (plan.byte_rate(), size_in_lab(plan, scenario));
-    let producers = plan.producers.map_or(0, |producers| producers.count);
-    let settings = producer_settings(plan, scenario);
+    let (count, batch_size) = producers_of(plan, scenario)
+        .map_or((0, String::new()), |it| (it.count, format!(",batch.size={}", it.batch_size)));
+    let application = scenario.config().producer_buffer;
+    let patience = match application.mode {
+        SendMode::Async => 0,
+        SendMode::Sync | SendMode::Resend => application.resend_time().unwrap_or(i32::MAX as u64),
+    };
     let request = format!(
-        "load {} {first} {partitions} {keys} {rate} {size} {producers} {settings}",
-        topic.name
+        "load {} {first} {partitions} {keys} {rate} {size} {count} {settings}{batch_size} {patience} {}",
+        topic.name, application.source_waits
     );
     clients.demand(&[&request]).map(drop)
-}
-
-fn producer_settings(plan: TrafficPlan, scenario: &Scenario) -> String {
-    let (buffer, timings) = (scenario.config().producer_buffer, scenario.timings());
-    let strategy = |rebootstraps| if rebootstraps { "rebootstrap" } else { "none" };
-    let settings = [
-        Some(format!("acks={}", plan.traffic.acks.name())),
-        Some(format!("request.timeout.ms={}", timings.request_timeout)),
-        Some(format!(
-            "delivery.timeout.ms={}",
-            timings.delivery_timeout.max(timings.request_timeout + 100)
-        )),
-        plan.producers.map(|producers| format!("batch.size={}", producers.batch_size)),
-        buffer.memory.map(|bytes| format!("buffer.memory={bytes}")),
-        buffer.max_block.map(|time| format!("max.block.ms={time}")),
-        buffer.rebootstraps.map(|value| format!("metadata.recovery.strategy={}", strategy(value))),
-    ];
-    Vec::from_iter(settings.into_iter().flatten()).join(",")
 }

@@ -12,6 +12,7 @@ use highwater_engine::transactions::TransactionPart;
 use highwater_protocol::control::PartitionRegistration;
 use highwater_protocol::controller::MetadataRecord;
 use highwater_protocol::lag::Millis;
+use highwater_protocol::version::Release;
 use highwater_protocol::{KafkaVersion, PartitionId, RecordId};
 use highwater_scenario::Settings;
 use highwater_scenario::model::{Scenario, Statement};
@@ -20,12 +21,27 @@ use highwater_scenario::{Action, Fit, Timeline};
 use crate::metadata_loss::LossReport;
 use crate::names::names_of;
 use crate::plans;
+use crate::releases::OWN_CLIENTS;
 use crate::segments::MARKER;
 use crate::tiers;
 use crate::witness::{self, Occasion, Witness, is_internal, log, state_line};
 
 /// How long a cluster gets at the end of a script to finish what is under way.
 pub(crate) const SETTLE_MS: Millis = 3_000;
+
+/// The version of the Java clients that the lab runs beside these brokers.
+pub(crate) fn client_release(kafka: KafkaVersion) -> Option<Release> {
+    let [major, minor] = OWN_CLIENTS;
+    kafka
+        .release()
+        .map(|own| if own >= Release(major, minor) { own } else { Release::LAST_WITH_ZOOKEEPER })
+}
+
+/// A scenario with those clients, unless it names others.
+fn with_lab_clients(scenario: &Scenario, kafka: KafkaVersion) -> Scenario {
+    let older = client_release(kafka).filter(|client| Some(*client) != kafka.client_release());
+    scenario.clone().with_client_release(scenario.config().client_release.or(older))
+}
 
 /// Plays a scenario in the engine as the lab is asked to; `is_second` takes the second side of its contrast.
 ///
@@ -37,7 +53,9 @@ pub fn run(
     settings: Settings,
     is_second: bool,
 ) -> Result<Timeline, String> {
-    let mut settings = settings.with_kafka(kafka.into());
+    let kafka = kafka.into();
+    let scenario = &Rc::new(with_lab_clients(scenario, kafka));
+    let mut settings = settings.with_kafka(kafka);
     if is_second {
         let [_, second] = scenario.contrast().ok_or("it doesn't compare two settings")?;
         settings = settings.over(&second);

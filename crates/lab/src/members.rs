@@ -58,7 +58,7 @@ impl MembersPlan {
         let client = if group.is_static { format!("g{id}") } else { format!("g{id}.{start}") };
         set("client.id", &client);
         set("group.id", name);
-        set("enable.auto.commit", &(group.commit == CommitTime::Auto));
+        set("enable.auto.commit", &(group.commit() == CommitTime::Auto));
         set("max.poll.interval.ms", &group.max_poll_interval);
         set("max.poll.records", max_poll_records);
         if *isolation == Isolation::ReadCommitted {
@@ -81,7 +81,7 @@ impl MembersPlan {
                 set("group.instance.id", &format!("g{id}"));
             }
         }
-        let commit = match group.commit {
+        let commit = match group.commit() {
             CommitTime::After => "after",
             CommitTime::Before => "before",
             CommitTime::Auto => "auto",

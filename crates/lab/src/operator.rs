@@ -9,11 +9,13 @@ use std::time::Duration;
 use highwater_engine::Command;
 use highwater_engine::application::ApplicationCommand;
 use highwater_engine::command::{Node, Produce, Stop};
+use highwater_engine::config::ClusterConfig;
 use highwater_engine::host::HostAction;
 use highwater_engine::idempotence::Idempotence;
 use highwater_protocol::BrokerId;
 use highwater_protocol::group::METADATA_MAX_AGE;
 use highwater_protocol::produce::Acks;
+use highwater_scenario::Settings;
 use highwater_scenario::model::Scenario;
 
 use crate::capacity;
@@ -40,6 +42,8 @@ pub(crate) enum Deal {
 /// Whoever runs the cluster.
 pub(crate) struct Operator<'a> {
     scenario: &'a Scenario,
+    /// What the engine starts with, which has the clients' defaults.
+    config: ClusterConfig,
     names: &'a ClusterNames,
     /// How long a restart leaves a process down.
     restart_pause: Duration,
@@ -53,7 +57,13 @@ impl<'a> Operator<'a> {
         idempotence: Option<Idempotence>,
     ) -> Operator<'a> {
         let restart_pause = Duration::from_millis(scenario.timings().restart_pause);
-        Operator { scenario, names, restart_pause, idempotence }
+        Operator {
+            scenario,
+            config: Settings::NONE.config(scenario),
+            names,
+            restart_pause,
+            idempotence,
+        }
     }
 
     /// Does what a command says.
@@ -79,11 +89,15 @@ impl<'a> Operator<'a> {
             }
             Command::Stop(broker, Stop::Clean) => cluster.begin_shutdown(*broker)?,
             Command::Stop(broker, how) => cluster.stop_broker(*broker, *how)?,
-            Command::StartTraffic(settings) => {
-                traffic::start(*settings, self.idempotence, self.scenario, clients)?
+            _ if let Some(plan) = command.traffic_plan().filter(|_| self.scenario.has_sizes()) => {
+                let settings = traffic::settings(plan, self.idempotence, &self.config);
+                capacity::start_traffic(plan, &settings, self.scenario, clients)?
             }
-            Command::StartSizedTraffic(plan) => {
-                capacity::start_traffic(*plan, self.scenario, clients)?
+            _ if let Some(plan) =
+                command.traffic_plan().filter(|plan| plan.partitioning.is_none()) =>
+            {
+                let settings = traffic::settings(plan, self.idempotence, &self.config);
+                traffic::start(plan, &settings, self.scenario, clients)?
             }
             Command::StopTraffic => drop(clients.demand(&["traffic-off"])?),
             Command::Start(broker) => self.start(*broker, cluster, clients)?,
@@ -227,22 +241,16 @@ impl<'a> Operator<'a> {
     /// A producer's configurations.
     fn settings(&self, produce: &Produce) -> String {
         let timings = &self.scenario.timings();
-        let acks = match produce.acks {
-            Acks::None => "0",
-            Acks::Leader => "1",
-            Acks::All => "all",
-        };
+        let (retries, by_default) = self.config.retries_and_idempotence(produce, None);
         let is_numbered = produce.transaction.is_some()
-            || (self.idempotence.unwrap_or_default() == Idempotence::On
-                && produce.acks == Acks::All);
+            || self.idempotence.map_or(by_default, |it| it == Idempotence::On)
+                && produce.acks == Acks::All;
         // Kafka refuses to number batches that are never tried again.
-        let retries = if is_numbered { produce.retries.max(1) } else { produce.retries };
+        let retries = retries.clamp(is_numbered.into(), i32::MAX.unsigned_abs());
         let mut settings = format!(
-            "acks={acks},retries={retries},enable.idempotence={is_numbered},request.timeout.ms={},\
-             delivery.timeout.ms={},retry.backoff.ms={}",
-            timings.request_timeout,
-            timings.delivery_timeout.max(timings.request_timeout + 100),
-            timings.retry_backoff,
+            "acks={},retries={retries},enable.idempotence={is_numbered},{}",
+            produce.acks.name(),
+            traffic::timeouts(&self.config),
         );
         if produce.transaction.is_some() {
             settings.push_str(&format!(",transaction.timeout.ms={}", timings.transaction_timeout));

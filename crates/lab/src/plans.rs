@@ -14,6 +14,7 @@ use highwater_engine::group::{CONSUMERS_MAX, GroupConfig};
 use highwater_engine::host::HostAction;
 use highwater_engine::{Command, Fact, Stop};
 use highwater_protocol::KafkaVersion;
+use highwater_protocol::buffer::SendMode;
 use highwater_protocol::group::GroupProtocol;
 use highwater_protocol::internal_topics::{REPLICATION_FACTOR, TRANSACTION_MIN_ISR};
 use highwater_protocol::retention::{CleanupPolicy, FIRST_CHECK, Retention};
@@ -22,6 +23,7 @@ use highwater_scenario::script::{Action, OFFSETS_TOPIC};
 use highwater_scenario::{Settings, Timeline, TopicSetup};
 
 use crate::capacity;
+use crate::engine;
 use crate::failure::{LabFailure, LabResult};
 use crate::files::{ClusterPlan, Keeper};
 use crate::jars;
@@ -179,6 +181,15 @@ fn unsupported(play: &PlayPlan) -> Option<&'static str> {
         )
     } else if config.client.is_some() {
         Some("the lab has only the Java client")
+    } else if config
+        .client_release
+        .is_some_and(|client| Some(client) != engine::client_release(play.kafka))
+    {
+        Some("the lab has the Java clients of the release from 2.8 on, and otherwise those of 3.9")
+    } else if !play.scenario.has_sizes()
+        && (config.producer_buffer.mode != SendMode::Async || config.producer_buffer.source_waits)
+    {
+        Some("the lab has `send` and `source.waits` only for traffic with sizes")
     } else if config.mirror.is_some_and(|it| {
         it.bandwidth.is_some()
             || !play.scenario.preloads().is_empty()
@@ -346,6 +357,7 @@ pub(crate) fn kept(topic: &TopicSetup) -> Vec<String> {
 
 /// The group of each consumer: the one that the script adds it to, or else the first.
 pub(crate) fn members(scenario: &Scenario, kafka: KafkaVersion) -> BTreeMap<u8, MembersPlan> {
+    let config = Settings::of_kafka(kafka).config(scenario);
     let plan = |name: GroupName, group: GroupConfig| {
         let max_poll_records = scenario.config().poll_limit(&name);
         let isolation = scenario.config().isolation_level(&name);
@@ -353,7 +365,7 @@ pub(crate) fn members(scenario: &Scenario, kafka: KafkaVersion) -> BTreeMap<u8, 
         let topic = scenario.partition(group.topic)?.0.name.to_string();
         Some(MembersPlan {
             name,
-            group: group.in_release(kafka),
+            group: config.with_default_commit(group).in_release(kafka),
             topic,
             kafka,
             max_poll_records,

@@ -26,7 +26,7 @@ const OWN_TOPICS: [u32; 2] = [3, 7];
 const OWN_DUMP: [u32; 2] = [4, 3];
 
 /// From here on the lab's clients run on the release's own jars.
-const OWN_CLIENTS: [u32; 2] = [2, 8];
+pub(crate) const OWN_CLIENTS: [u32; 2] = [2, 8];
 
 /// From here on KRaft is ready for use.
 const KRAFT: [u32; 2] = [3, 3];

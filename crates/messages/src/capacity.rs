@@ -2,7 +2,7 @@
 
 use highwater_engine::capacity::{Amount, CatchUp, Limit, LimitValue};
 use highwater_engine::traffic::Slowdown;
-pub use highwater_input::units::format_size as size;
+pub use highwater_input::units::{exact_size, format_size as size};
 use highwater_protocol::bandwidth::{LimitedBy, Resource};
 use highwater_protocol::lag::Millis;
 
@@ -57,7 +57,7 @@ pub fn producer_count(lang: Lang, count: Option<u32>) -> String {
 #[must_use]
 pub fn amount(amount: Amount) -> String {
     match amount {
-        Amount::Records(count) => grouped(count.into()),
+        Amount::Records(count) => grouped(count),
         Amount::Bytes(bytes) => size(bytes),
     }
 }
@@ -129,6 +129,10 @@ pub fn slowdown(locale: &Locale, slowdown: &Slowdown) -> Sentence {
     let why = limited_rate(locale, limited_by, rate, 0);
     let (offered, rate) = (&speed(offered), &speed(rate));
     let what = match (is_leader, is_expiring) {
+        (_, true) if slowdown.is_of_producers => text!(locale, ProducerLimitExpires),
+        (_, false) if slowdown.is_of_producers => {
+            text!(locale, ProducerLimitStatus { offered, rate })
+        }
         (true, true) => text!(locale, SaturationExpires { broker }),
         (true, false) => text!(locale, SaturationStatus { broker, offered, rate }),
         (false, true) => text!(locale, SlowdownExpires { broker }),

@@ -309,7 +309,7 @@ pub fn mistakes(lang: Lang, count: u32) -> String {
 
 /// How many acknowledged batches there are, all of them still there.
 #[must_use]
-pub fn kept_so_far(lang: Lang, acked: u32) -> String {
+pub fn kept_so_far(lang: Lang, acked: u64) -> String {
     match acked {
         0 => text!(lang, KeptNone),
         1 => text!(lang, KeptOne),

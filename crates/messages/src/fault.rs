@@ -88,6 +88,8 @@ pub enum MistakeWord<'a> {
     /// `restart` is only for brokers.
     OnlyBrokersRestart,
     Exceeds(&'static str),
+    /// The least `delivery.timeout.ms`.
+    DeliveryTimeout(u64),
     NoMirror,
     ThirdCluster,
     NotOnTarget,
@@ -192,6 +194,7 @@ impl MistakeWord<'_> {
             MistakeWord::BelongsTo(statement) => text!(lang, FaultBelongsTo { statement }),
             MistakeWord::ConflictsWith(other) => text!(lang, FaultConflictsWith { other }),
             MistakeWord::NeedsSetting(setting) => text!(lang, FaultNeedsSetting { setting }),
+            MistakeWord::DeliveryTimeout(least) => text!(lang, FaultDeliveryTimeout { least }),
             MistakeWord::Exceeds(other) => text!(lang, FaultExceeds { other }),
             MistakeWord::NoMirror => text!(lang, FaultNoMirror),
             MistakeWord::ThirdCluster => text!(lang, FaultThirdCluster),

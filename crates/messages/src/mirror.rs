@@ -26,7 +26,7 @@ pub fn title(lang: Lang, site: Site) -> String {
 
 /// A number of records, with the noun.
 #[must_use]
-pub fn records(lang: Lang, count: u32) -> String {
+pub fn records(lang: Lang, count: u64) -> String {
     if count == 1 { text!(lang, PairOneRecord) } else { text!(lang, PairRecords { count }) }
 }
 

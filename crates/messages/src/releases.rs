@@ -70,6 +70,7 @@ pub fn rule(lang: Lang, rule: Rule) -> &'static str {
         Rule::AdaptivePartitioner => Key::VersionAdaptivePartitioner,
         Rule::Rebootstrap => Key::VersionRebootstrap,
         Rule::RebootstrapByDefault => Key::VersionRebootstrapByDefault,
+        Rule::LingerByDefault => Key::VersionLingerByDefault,
         Rule::LogDirReportTimeout => Key::VersionLogDirReportTimeout,
         Rule::LifecycleTimeouts => Key::VersionLifecycleTimeouts,
         Rule::OneRequestAtATime => Key::VersionOneRequestAtATime,

@@ -29,7 +29,7 @@ pub(crate) use next_write::crash_in_next_write;
 
 /// The delay of a slow broker, each way, in ms.
 const SLOW_MS: u64 = 200;
-/// The `retries` of a record that the user sends.
+/// The `retries` of a record that the user sends in a generation, whose default is 0.
 const RETRIES: u32 = 2;
 /// A throttle of twice the playground's traffic, so that catching up takes as long as the outage did.
 const RECORDS_PER_MINUTE: u32 = 120;
@@ -88,7 +88,7 @@ fn one_record(cluster: &Cluster, settings: &Settings) -> Option<Produce> {
     let key = plan.and_then(|plan| plan.partitioning?.key(0));
     Some(Produce {
         acks: settings.acks().or(plan.map(|plan| plan.traffic.acks)).unwrap_or(Acks::All),
-        retries: RETRIES,
+        retries: Some(RETRIES).filter(|_| !cluster.config().has_default_clients()),
         key: key.map(|name| RecordKey { name: name.into(), is_tombstone: false }),
         ..Produce::new(unused_name(cluster)?, PartitionId(0))
     })

@@ -2,6 +2,7 @@
 
 use crate::recommendation::down_until_writes_stop;
 use highwater_assessment::outcome::ack_latency;
+use highwater_assessment::remarks;
 use highwater_messages::{Lang, tradeoffs as words};
 use highwater_protocol::leader::effective_min_isr;
 use highwater_protocol::produce::Acks;
@@ -53,7 +54,7 @@ impl Costs {
             acks: match acks {
                 Acks::None => words::acks_none(lang),
                 Acks::Leader => words::acks_leader(lang, latency),
-                Acks::All if !kafka.has_durable_java_producer() && settings.client().is_none() => {
+                Acks::All if remarks::has_old_clients(kafka) && settings.client().is_none() => {
                     words::acks_not_default(lang, latency)
                 }
                 Acks::All => words::acks_all(lang, latency),

@@ -66,7 +66,7 @@ pub enum Status {
     SlowBystander(BrokerId),
     /// Retries have duplicated so many records, or reordered some.
     RetryHarm {
-        duplicated: u32,
+        duplicated: u64,
     },
     /// How long a follower needs, or that it never catches up.
     CatchUp(CatchUp),

@@ -71,7 +71,7 @@ pub fn waiting(state: &Cluster) -> u32 {
 #[must_use]
 pub fn waiting_amount(state: &Cluster) -> Amount {
     Amount::in_unit(
-        waiting(state),
+        waiting(state).into(),
         state.traffic().buffered_bytes()
             + stalled(state).map(|it| state.ledger().batch_size(it)).sum::<u64>(),
         state.ledger().record_unit(),

@@ -89,7 +89,8 @@ fn waits_that_grow_are_not_called_one_outage() {
     let loaded = failure("slow-replication").on_changed_cluster(load, &Settings::NONE).unwrap();
     let text = loaded
         .text
-        .replace("\ncluster ", "\ncluster replica.socket.receive.buffer.bytes=10485760 ");
+        .replace("\ncluster ", "\ncluster replica.socket.receive.buffer.bytes=10485760 ")
+        .replace("traffic 5MB/s", "traffic 5MB/s producers=unlimited");
     let run = play(&Rc::new(Scenario::parse(&text).unwrap()), "rf=2&min=1");
     let text = said(&RunResult::of(&run).unwrap());
     assert!(text.ends_with("their waits grow to 20 s"), "{text}");
@@ -188,7 +189,8 @@ fn slowed_producers_are_harm_and_the_status_names_the_follower() {
 
 #[test]
 fn a_saturated_leader_is_named_instead_of_its_followers() {
-    let run = own_faults("disk-speed 0 1MB/s; traffic 2MB/s acks=1; wait 10min", "");
+    let run =
+        own_faults("disk-speed 0 1MB/s; traffic 2MB/s acks=1 producers=unlimited; wait 10min", "");
     let summary = Assessment::of(&run).summary(En);
     assert!(summary.contains("writes pile up at a saturated leader"), "{summary}");
     let status = StatusLine::of_working(run.last()).what;
@@ -199,9 +201,10 @@ fn a_saturated_leader_is_named_instead_of_its_followers() {
 #[test]
 fn many_producers_are_assumed_only_where_a_few_would_slow_down() {
     for (traffic, is_assumed) in [
-        ("1MB/s", true),
-        ("400kB/s", false),
-        ("1MB/s acks=1", false),
+        ("1MB/s producers=unlimited", true),
+        ("1MB/s", false),
+        ("400kB/s producers=unlimited", false),
+        ("1MB/s acks=1 producers=unlimited", false),
         ("1MB/s producers=500", false),
     ] {
         let run = own_faults(&format!("network-speed 2 500kB/s; traffic {traffic}; wait 10s"), "");

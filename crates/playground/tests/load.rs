@@ -76,13 +76,13 @@ fn a_failover_is_described_in_bytes() {
     let event = run.events().find(|event| matches!(event.fact, Fact::FailedOver { .. })).unwrap();
     let group = store.result().unwrap().now.group_line(En).unwrap();
     let texts = [result(&store), narration::sentence(run, event, En).why, group.text];
-    // The target lacks the ten seconds of the cut, and the second that was being written when it began.
+    // The target lacks the ten seconds of the cut, and what was on its way when the cut began.
     expect_test::expect![[r#"
-        Records: the target lacks 55 MB that the source acknowledged, or 11 s of writes. Writes: they stop until you fail over.
-        The target lacks 55 MB that the source acknowledged.
-        skips 15 MB. It had no committed offset in the target."#]].assert_eq(&texts.join("\n"));
+        Records: the target lacks 52.6 MB that the source acknowledged, or 11 s of writes. Writes: they stop until you fail over; 200 kB of writes have an unknown result.
+        The target lacks 52.6 MB that the source acknowledged.
+        skips 10 MB. It had no committed offset in the target."#]].assert_eq(&texts.join("\n"));
     let picture = &pictures(&store)[0];
-    assert!(picture.contains("55 MB missing in the target"), "{picture}");
+    assert!(picture.contains("52.6 MB missing in the target"), "{picture}");
     assert!(matches!(Sample::of(run.last()).lag, Some(Amount::Bytes(_))));
 }
 
@@ -163,17 +163,17 @@ fn a_slowdown_has_a_time_and_a_cause_unless_it_is_brief() {
     }
     expect_test::expect![[r#"
         Records: nothing is lost. Writes: they wait 10 s, then succeed.
-        Gain: acks in 20 ms instead of 40 ms. Cost: 5 MB of acknowledged records are lost.
-        Records: nothing is lost. Writes: they go on, but an ack takes 15.3 s; writes slow down from 5 MB/s to 91 kB/s for 30 s.
+        Gain: acks in 23 ms instead of 220 ms. Cost: 10.7 MB of acknowledged records are lost.
+        Records: nothing is lost. Writes: they go on, but an ack takes 27.6 s; writes slow down from 5 MB/s to 91 kB/s for 30 s.
         One batch.size per producer at a time, with a round trip of 600 ms, slows down the writes.
-        Gain: acks in 20 ms instead of 15.3 s; producers keep their rate (before: 91 kB/s for 30 s). Cost: reads stop for 29 s instead of 0 s. Risk: a crash in mid-write can lose a record."#]].assert_eq(&texts.join("\n"));
+        Gain: acks in 23 ms instead of 27.6 s; producers keep their rate (before: 91 kB/s for 30 s). Cost: reads stop for 29 s instead of 0 s. Risk: a crash in mid-write can lose a record."#]].assert_eq(&texts.join("\n"));
 }
 
 #[test]
 fn a_slowdown_includes_the_skipped_time() {
     let store = open("slow-writes-full-isr", [Intent::SeekTime(15_000)]);
     let summary = store.derived().assessment.summary(En);
-    assert!(summary.contains("to 30 MB/s for 20 min"), "{summary}");
+    assert!(summary.contains("to 28.4 MB/s for 20 min"), "{summary}");
     let delays = strip::delays(store.timeline());
     assert!(delays.iter().any(|delay| delay.start < 15_000 && delay.end > 1_200_000), "{delays:?}");
 }
@@ -188,7 +188,7 @@ fn a_healthy_load_shows_no_harm_and_counts_no_records() {
         [Measure::WithoutReads, Measure::NeverSent].map(|measure| assessment.describe(measure, En)),
     );
     expect_test::expect![[r#"
-        The producer got an ack for 65 MB of records, and the group processed 65 MB of records.
+        The producer got an ack for 60 MB of records, and the group processed 60 MB of records.
         reads go on
         every write is sent"#]]
     .assert_eq(&texts.join("\n"));
@@ -207,7 +207,7 @@ fn a_failover_says_once_what_is_skipped_and_omits_the_copies_of_the_source() {
     ] {
         store.apply(intent);
     }
-    assert!(result(&store).contains("15 MB is never processed"), "{}", result(&store));
+    assert!(result(&store).contains("14.5 MB is never processed"), "{}", result(&store));
     assert_eq!((store.result().unwrap().now.group_line(En), store.copies_result()), (None, None));
 }
 

@@ -209,8 +209,8 @@ fn the_time_to_acknowledge_is_compared_apart_from_an_outage() {
                 .map(|settings| play(file(slug), settings));
         Change::new(&java, &sarama).headline(Lang::En)
     };
-    assert!(headline("playground").contains("acks in 20 ms instead of 40 ms"));
-    assert!(headline("crash-mid-write").contains("acks in 20 ms instead of 40 ms"));
+    assert!(headline("playground").contains("acks in 25 ms instead of 45 ms"));
+    assert!(headline("crash-mid-write").contains("acks in 25 ms instead of 45 ms"));
 }
 
 #[test]

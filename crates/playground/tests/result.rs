@@ -152,7 +152,7 @@ fn the_steps_show_a_gain_and_a_cost_of_each_setting_and_end_at_what_to_set() {
     let latest = Settings::read("kafka=4.4").unwrap();
     let mut step = Step::first(Some(Failure::COMPARED[0].name), None);
     for (gain, cost) in [
-        ("acks in 20 ms instead of 40 ms", "1 acknowledged record is lost (#E)"),
+        ("acks in 25 ms instead of 45 ms", "1 acknowledged record is lost (#E)"),
         ("less storage (1×", "everything"),
         ("less storage (2×", "writes fail"),
         ("a shorter write outage, 14 s instead of 20 s", "8 acknowledged records are lost"),

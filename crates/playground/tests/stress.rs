@@ -57,7 +57,7 @@ fn the_mix_decides_which_faults_occur() {
 
 fn estimate(lost: u32, undecided: u32, total: u32) -> Estimate {
     let trial = |index: u32| Trial {
-        lost: u32::from(index < lost),
+        lost: u64::from(index < lost),
         lost_bytes: 0,
         without_writes: if index.is_multiple_of(2) { 10_000 } else { 30_000 },
         is_undecided: (lost..lost + undecided).contains(&index),

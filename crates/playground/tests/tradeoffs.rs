@@ -40,7 +40,7 @@ fn assert_survived(name: &str, text: &str) {
 }
 
 /// The records of the first 3.5 s, at one per second.
-const BEFORE_THE_FAULT: u32 = 4;
+const BEFORE_THE_FAULT: u64 = 4;
 
 #[test]
 fn another_replica_outlasts_another_disk_and_adds_a_broker_to_wait_for() {

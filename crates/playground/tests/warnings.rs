@@ -21,7 +21,7 @@ fn after(fault: &str) -> Cluster {
 fn the_chart_gives_no_old_ack_time_while_writes_wait() {
     assert_eq!(
         ["stop 2 crash", "stop all crash"].map(|it| latency_label(&after(it), Lang::En)),
-        ["40 ms", "waiting"]
+        ["45 ms", "waiting"]
     );
 }
 

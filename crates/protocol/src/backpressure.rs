@@ -43,10 +43,19 @@ impl Producers {
     /// One producer with the default settings.
     pub const ONE: Producers = Producers { count: 1, batch_size: Producers::BATCH_SIZE };
 
+    /// So many producers that they keep their rate, and have room for every write.
+    pub const UNLIMITED: Producers = Producers { count: u32::MAX, ..Producers::ONE };
+
     /// The most that awaits acknowledgement in a partition's log.
     #[must_use]
     pub fn unacknowledged(self) -> u64 {
         u64::from(self.count) * u64::from(self.batch_size)
+    }
+
+    /// A record that is larger than `batch.size` gets a batch of its own size. Source: `RecordAccumulator.append`.
+    #[must_use]
+    pub fn with_records_of(self, bytes: u64) -> Producers {
+        Producers { batch_size: self.batch_size.max(bytes as u32), ..self }
     }
 
     /// Two sets of producers that write to one partition.
@@ -76,6 +85,8 @@ pub struct Demand {
     pub rate: u64,
     /// The producers, if they use `acks=all` and their number is known. Others don't wait for a follower.
     pub producers: Option<Producers>,
+    /// The most that its producers write at these round trips, if that is less than the rate.
+    pub own_limit: Option<SlowestReplica>,
 }
 
 /// The member of an ISR that sets the producers' rate.
@@ -105,9 +116,17 @@ impl Workload {
     /// The partitions whose producers get less than their demand.
     #[must_use]
     pub fn limits(mut self) -> Vec<(PartitionId, SlowestReplica)> {
+        for demand in &mut self.demands {
+            demand.rate = demand.own_limit.map_or(demand.rate, |limit| limit.share.rate);
+        }
         let mut limits = self.limits_of_isrs();
         for (&leader, &limit) in &self.append_limits {
             self.limit_appends(leader, limit, &mut limits);
+        }
+        for demand in &self.demands {
+            let is_limited = limits.iter().any(|(partition, _)| *partition == demand.partition);
+            limits
+                .extend(demand.own_limit.filter(|_| !is_limited).map(|it| (demand.partition, it)));
         }
         limits
     }

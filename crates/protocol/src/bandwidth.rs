@@ -138,7 +138,8 @@ impl Flow {
 
 impl FetchSizes {
     /// The most that a fetcher receives in one round trip.
-    pub(crate) fn window(self) -> u64 {
+    #[must_use]
+    pub fn window(self) -> u64 {
         u64::from(self.socket.unwrap_or(SOCKET_BUFFER)).min(RESPONSE_MAX)
     }
 

@@ -20,6 +20,24 @@ pub const REBOOTSTRAP_AFTER: Millis = 15_000;
 /// connections. Source: `NetworkClient.handleRebootstrap`.
 const REBOOTSTRAP_TRIGGER: Millis = 300_000;
 
+/// How long an application waits for an ack before it sends a record again, unless that is set.
+pub const RESEND_AFTER: Millis = 3_000;
+/// A longer `max.block.ms` outlasts every run.
+const MAX_BLOCK_MAX: Millis = 1 << 40;
+
+/// What an application does with the future that `send()` returns.
+#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug, Default)]
+pub enum SendMode {
+    /// It sends the next record without waiting.
+    #[default]
+    Async,
+    /// It waits for the result.
+    Sync,
+    /// It waits for a limited time, and then sends the record again. Each call gets new sequence numbers, and neither a
+    /// timeout of `get()` nor `cancel()` withdraws the earlier one. Source: `FutureRecordMetadata`.
+    Resend,
+}
+
 /// The producer's settings for `send()`, each where it is set.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug, Default)]
 pub struct BufferSettings {
@@ -29,12 +47,25 @@ pub struct BufferSettings {
     pub max_block: Option<Millis>,
     /// Whether `metadata.recovery.strategy` is `rebootstrap`.
     pub rebootstraps: Option<bool>,
+    /// `linger.ms`
+    pub linger: Option<Millis>,
+    pub mode: SendMode,
+    /// For how long [`SendMode::Resend`] waits.
+    pub resend_after: Option<Millis>,
+    /// Whether the application reads from a source that keeps the records while `send()` blocks.
+    pub source_waits: bool,
 }
 
 impl BufferSettings {
     #[must_use]
     pub fn max_block(self) -> Millis {
-        self.max_block.unwrap_or(MAX_BLOCK)
+        self.max_block.unwrap_or(MAX_BLOCK).min(MAX_BLOCK_MAX)
+    }
+
+    /// After how long the application sends a record again, if it does.
+    #[must_use]
+    pub fn resend_time(self) -> Option<Millis> {
+        (self.mode == SendMode::Resend).then(|| self.resend_after.unwrap_or(RESEND_AFTER))
     }
 
     /// Whether a producer that has reached no broker for so long has discarded its metadata.

@@ -2,6 +2,7 @@
 
 use crate::lag::Millis;
 use crate::produce::{Acks, RETRY_BACKOFF_MAX};
+use crate::version::KafkaVersion;
 
 /// A client library.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
@@ -50,10 +51,23 @@ impl ClientLibrary {
         Self::NAMES[self as usize]
     }
 
-    /// Its defaults.
+    /// Its defaults, where those of the Java producer follow the version of the clients.
+    #[must_use]
+    pub fn defaults_in(self, kafka: KafkaVersion) -> ProducerDefaults {
+        if self == Self::Java && !kafka.has_durable_java_producer() {
+            return ProducerDefaults {
+                acks: Acks::Leader,
+                is_idempotent: false,
+                ..self.defaults()
+            };
+        }
+        self.defaults()
+    }
+
+    /// The defaults of its newest version.
     #[must_use]
     pub fn defaults(self) -> ProducerDefaults {
-        // `ProducerConfig`. Before 3.0 it had `acks=1` and no idempotence (KIP-679).
+        // `ProducerConfig`
         let java = ProducerDefaults {
             version: "4.4",
             acks: Acks::All,

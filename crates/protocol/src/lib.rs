@@ -46,6 +46,8 @@ pub mod backpressure;
 #[doc(hidden)]
 pub mod bandwidth;
 #[doc(hidden)]
+pub mod batching;
+#[doc(hidden)]
 pub mod buffer;
 #[doc(hidden)]
 pub mod catch_up;

@@ -6,6 +6,7 @@ pub use sequences::{BatchFailure, OutOfOrder, PartitionSequences};
 
 use crate::error::ErrorCode;
 use crate::ids::LeaderEpoch;
+use crate::lag::Millis;
 use crate::produce::Acks;
 use crate::version::KafkaVersion;
 
@@ -35,6 +36,14 @@ pub fn error_of_later_send(first: ErrorCode) -> ErrorCode {
         ErrorCode::InvalidProducerEpoch | ErrorCode::ProducerFenced => first,
         _ => ErrorCode::OperationNotAttempted,
     }
+}
+
+/// The least `delivery.timeout.ms`. The producer raises the default to it, and does not start if a lower value is set.
+/// Source: `KafkaProducer.configureDeliveryTimeout`.
+#[doc(hidden)]
+#[must_use]
+pub fn least_delivery_timeout(linger: Millis, request_timeout: Millis) -> Millis {
+    linger + request_timeout
 }
 
 /// Whether a connection takes another request. Source: `InFlightRequests.canSendMore`.

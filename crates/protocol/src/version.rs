@@ -1,6 +1,7 @@
 //! The version of Kafka that a cluster runs. A rule elsewhere asks it for a row of [`Rule`], never for its number.
 
 mod api_versions;
+mod client;
 mod finalized;
 mod metadata_levels;
 mod release;
@@ -36,6 +37,8 @@ pub struct KafkaVersion {
     rules: [u8; RULE_BYTES],
     /// By how many releases the finalized level is older than the release.
     levels_behind: u8,
+    /// The index of the Java clients' release.
+    client: u8,
 }
 
 /// Why there is no such version.
@@ -66,6 +69,7 @@ const GENERATIONS: [KafkaVersion; Generation::ALL.len()] = {
         generation: Generation::Hw,
         release: None,
         levels_behind: 0,
+        client: 0,
     }; _];
     let mut index = 0;
     while index < all.len() * Rule::ALL.len() {
@@ -77,19 +81,18 @@ const GENERATIONS: [KafkaVersion; Generation::ALL.len()] = {
     all
 };
 
-/// The rules of each release, with ZooKeeper and with KRaft. Each use of a run's settings chooses a version, so these are
-/// computed once.
-static RELEASE_RULES: LazyLock<Vec<[[u8; RULE_BYTES]; 2]>> = LazyLock::new(|| {
-    let rules = |release, mode| {
-        let mut rules = [0; _];
-        for rule in Rule::ALL.iter().filter(|rule| rule.applies_to(release, mode)) {
-            let (byte, bit) = rule.position();
-            rules[byte] |= bit;
-        }
-        rules
+/// Each release with ZooKeeper and with KRaft, as if it supported both. Each use of a run's settings chooses a version, so
+/// these are computed once.
+static RELEASES: LazyLock<Vec<[KafkaVersion; 2]>> = LazyLock::new(|| {
+    let version = |index: usize, mode| {
+        let bare = KafkaVersion { release: Some(index as u8), ..Generation::Hw.into() };
+        let with_rule = |version: KafkaVersion, rule: &Rule| {
+            version.with_rule(*rule, rule.applies_to(Release::ALL[index], mode))
+        };
+        Rule::ALL.iter().fold(bare, with_rule).with_client(Release::LATEST)
     };
     let modes = [MetadataMode::ZooKeeper, MetadataMode::KRaft];
-    Release::ALL.iter().map(|release| modes.map(|mode| rules(*release, mode))).collect()
+    (0..Release::ALL.len()).map(|index| modes.map(|mode| version(index, mode))).collect()
 });
 
 impl From<Generation> for KafkaVersion {
@@ -100,7 +103,7 @@ impl From<Generation> for KafkaVersion {
 }
 
 impl KafkaVersion {
-    /// A release. Its mode and ELR default to those of a new cluster.
+    /// A release with the newest Java clients that support it. Its mode and ELR default to those of a new cluster.
     ///
     /// # Errors
     /// If the release lacks the mode or ELR.
@@ -120,9 +123,7 @@ impl KafkaVersion {
             return Err(VersionError::NoElr(release));
         }
         let generation = Generation::of_release(release.0, release.1)[usize::from(has_elr)];
-        let rules = RELEASE_RULES[index][mode as usize];
-        let version =
-            KafkaVersion { rules, generation, release: Some(index as u8), levels_behind: 0 };
+        let version = KafkaVersion { generation, ..RELEASES[index][mode as usize] };
         Ok(version.with_rule(Rule::EligibleLeaderReplicas, has_elr))
     }
 

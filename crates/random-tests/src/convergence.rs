@@ -135,7 +135,7 @@ fn holds_after_visits(run: &mut Run, holds: &impl Fn(&Run) -> Checked) -> Result
 fn write_everywhere(run: &mut Run, name: &str, retries: u32) -> Checked {
     for id in user_partitions(run.cluster()).collect::<Vec<_>>() {
         let write = write_to(run.cluster(), id, format!("{name}{}", id.0));
-        run.submit(&Command::Produce(Produce { retries, ..write }))?;
+        run.submit(&Command::Produce(Produce { retries: Some(retries), ..write }))?;
     }
     Ok(())
 }

@@ -61,7 +61,7 @@ facts! {
         Finalized, InheritedMinIsrLowered, ClusterMinIsrSet,
         RemoteStorageStopped, RemoteStorageStarted, MirrorStopped, MirrorLinkCut, MirrorLinkHealed, ClusterStopped,
         ClusterStarted, FailedOver, ProducersSlowed, LeaderSaturated, ProducersCaughtUp,
-        BufferFull, SendAwaitsMetadata, SendTimedOut, SendResumed;
+        BufferFull, SendAwaitsMetadata, SendTimedOut, SendResumed, ProducersLimited, SendAwaitsAck, SentByApplication;
 }
 
 /// What has been reached. Every kind of event that it counts has also been worded and drawn.

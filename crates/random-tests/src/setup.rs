@@ -235,6 +235,17 @@ impl Setup<'_> {
                 self.set(name, &values);
             }
         }
+        // These choices leave the rest of a seed's run as it is.
+        let mut random = Random::new(self.text.bytes().map(u64::from).sum());
+        for (name, values) in [
+            ("send", ["sync", "resend"]),
+            ("source.waits", ["true"; 2]),
+            ("linger.ms", ["0", "200"]),
+        ] {
+            if random.one_in(12) {
+                self.line(format_args!("set {name}={}", random.pick(&values)));
+            }
+        }
     }
 
     /// Sizes the internal topics for the cluster, mostly, and shortens the brokers' timeouts.

@@ -12,6 +12,7 @@ pub mod stress;
 mod sweep;
 mod version;
 
+use std::io;
 use std::rc::Rc;
 
 use highwater_engine::start::ConfigError;
@@ -53,5 +54,15 @@ fn run_to_end(scenario: &Rc<Scenario>, settings: Settings) -> Result<Timeline, C
 /// The output of `highwater run --json`.
 #[must_use]
 pub fn run_json(timeline: &Timeline) -> String {
-    pretty(&json::of(timeline))
+    serde_json::to_string_pretty(&json::of(timeline)).expect("reports have only string keys") + "\n"
+}
+
+/// Writes the text of [`run_json`] without holding it in memory.
+///
+/// # Errors
+/// Those of the writer.
+#[doc(hidden)]
+pub fn write_run_json(timeline: &Timeline, mut out: impl io::Write) -> io::Result<()> {
+    serde_json::to_writer_pretty(&mut out, &json::of(timeline))?;
+    writeln!(out)
 }

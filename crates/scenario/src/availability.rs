@@ -69,7 +69,7 @@ impl Service {
 }
 
 /// How the partitions respond to writes with one value of `acks`.
-#[derive(Clone, Copy, PartialEq, Eq, Default)]
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
 struct Writes {
     stopped_partitions: u32,
     has_one_copy: bool,
@@ -91,7 +91,7 @@ impl Writes {
 }
 
 /// What holds for all partitions and consumer groups at a moment.
-#[derive(Clone, Copy, PartialEq, Eq)]
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(crate) struct Status {
     with_acks_all: Writes,
     with_leader_ack: Writes,
@@ -262,7 +262,9 @@ impl AvailabilityLog {
         }
         debug_assert!(
             !self.is_current || self.changes.ends_with(Status::of(state)),
-            "replication changes no status"
+            "replication has changed the status to {:?} at {} ms",
+            Status::of(state),
+            state.now()
         );
     }
 

@@ -6,6 +6,7 @@
 
 use highwater_engine::capacity::FastForward;
 use highwater_engine::cluster::{Activity, SKIPPED_MAX};
+use highwater_engine::config::ClusterConfig;
 use highwater_engine::ledger::{COMMITS_MAX, RECORDS_MAX};
 use highwater_engine::pair::Clusters;
 use highwater_engine::{Cluster, Event, Fact};
@@ -17,6 +18,9 @@ use crate::condition::Claim;
 /// three brokers and one partition, 87 000 of 32 brokers and 64 partitions.
 pub const WORK_MAX: u32 = 2_000_000;
 
+/// What a step of the smallest cluster costs.
+const STEP_MIN: u32 = 3;
+
 /// The longest skip of an `until` or a rebuild: a week. Only a run with sizes skips enough time to get there.
 pub(crate) const WAIT_MAX: Millis = 7 * 24 * 3_600_000;
 
@@ -24,18 +28,21 @@ pub(crate) const WAIT_MAX: Millis = 7 * 24 * 3_600_000;
 pub(crate) const RUN_MAX: Millis = 90 * 24 * 3_600_000;
 
 /// The most replicas of all partitions together, with those that topics get later: each is drawn.
-pub const REPLICAS_MAX: usize = 640;
+pub const REPLICAS_MAX: usize = 1_300;
 
 /// How large all kept states of one run may be together, in records of 8 bytes.
 const STATES_MAX: usize = 4_000_000;
 
 /// The budget of a run. Each change under a load takes a minute or two of steps, so a large cluster with sizes gets as
-/// many steps as a small one, for at most three times the work.
+/// many steps as a small one, for at most three times the work. A long run gets those steps at any size.
 pub(crate) fn work_max(cluster: &Cluster) -> u32 {
     let config = cluster.config();
-    let size =
-        if cluster.has_sizes() { config.brokers.len() + 2 * config.partition_count() } else { 0 };
-    WORK_MAX + WORK_MAX / 3 * (size as u32 / 8).min(6)
+    let step = match (config.saves_steps(), cluster.has_sizes()) {
+        (true, _) => idle_step(config),
+        (false, true) => idle_step(config).min(3 * STEP_MIN),
+        (false, false) => STEP_MIN,
+    };
+    WORK_MAX + WORK_MAX / STEP_MIN * (step - STEP_MIN)
 }
 
 /// What the next step of a cluster costs. It does not depend on the writes and commits that are complete.
@@ -50,7 +57,12 @@ pub fn step(cluster: &Cluster) -> u32 {
     } else {
         0
     };
-    3 + size as u32 / 8 + scanned / 256
+    STEP_MIN + size as u32 / 8 + scanned / 256
+}
+
+/// What a step costs while the producer waits for nothing.
+pub(crate) fn idle_step(config: &ClusterConfig) -> u32 {
+    STEP_MIN + (config.brokers.len() + 2 * config.partition_count()) as u32 / 8
 }
 
 /// Whether evaluating a claim goes through the records of a run.

@@ -168,6 +168,9 @@ pub enum Problem {
     /// Kafka rejects a value above that of another setting.
     #[doc(hidden)]
     Exceeds { other: &'static str },
+    /// `delivery.timeout.ms` is below this sum of `linger.ms` and `request.timeout.ms`.
+    #[doc(hidden)]
+    DeliveryTimeout { least: u64 },
     /// It needs a `mirror` line.
     #[doc(hidden)]
     NoMirror,
@@ -383,6 +386,12 @@ impl fmt::Display for Problem {
                 return write!(f, "this has no effect without `{setting}`");
             }
             Problem::Exceeds { other } => return write!(f, "this can't be greater than `{other}`"),
+            Problem::DeliveryTimeout { least } => {
+                return write!(
+                    f,
+                    "the Java producer does not start unless `delivery.timeout.ms` is at least `linger.ms` + `request.timeout.ms`, which is {least}"
+                );
+            }
             Problem::NoMirror => "this needs a `mirror` line before the script",
             Problem::ThirdCluster => {
                 "a scenario has one source and one target; a third cluster and mirroring back are not modelled"

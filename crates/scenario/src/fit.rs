@@ -88,6 +88,9 @@ impl Settings {
                 scenario.config().mirror.is_some_and(|it| get(&it) != Some(value))
             }
             Field::Log(_) => self.config(scenario) != self.with(setting, None).config(scenario),
+            _ if setting.is_of_producer() => {
+                scenario.effective_settings(&self.with(setting, None)).get(setting) != Some(value)
+            }
             _ if setting == Setting::Client => self.client() != scenario.config().client,
             _ => true,
         };

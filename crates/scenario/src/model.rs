@@ -171,11 +171,13 @@ impl Scenario {
     pub fn has_sizes(&self) -> bool {
         !self.config.capacity.preloads.is_empty()
             || self.config.capacity.sizes_all_traffic
-            || self.limits_slow_traffic()
-            || self
-                .script
-                .iter()
-                .any(|it| matches!(it.action.command(), Some(Command::StartSizedTraffic(_))))
+            || self.sizes_all_traffic()
+            || self.script.iter().any(|it| {
+                it.action
+                    .command()
+                    .and_then(Command::traffic_plan)
+                    .is_some_and(|plan| plan.bytes.is_some())
+            })
     }
 
     /// Whether a producer takes the defaults of a library at some point.
@@ -183,7 +185,9 @@ impl Scenario {
         let sets_client = |it: &Statement| {
             matches!(it.action.command(), Some(Command::Producer(ProducerCommand::SetClient(_))))
         };
-        self.config.client.is_some() || self.script.iter().any(sets_client)
+        self.config.client.is_some()
+            || self.config.client_release.is_some()
+            || self.script.iter().any(sets_client)
     }
 
     pub(crate) fn mark_user_actions_after(&mut self, line: u32) {

@@ -36,15 +36,15 @@ use crate::timeline::Timeline;
 #[non_exhaustive]
 pub struct RunOutcome {
     /// Acknowledged during the run, the lost ones included.
-    pub acknowledged: u32,
+    pub acknowledged: u64,
     /// Acknowledged or preloaded, and then lost; see [`Cluster::lost_records`].
-    pub lost: u32,
+    pub lost: u64,
     /// Failed, and certainly not written.
-    pub rejected: u32,
+    pub rejected: u64,
     /// Failed in a way that leaves it open, or still unanswered at the end.
-    pub unknown: u32,
+    pub unknown: u64,
     /// In the leader's log more than once.
-    pub duplicated: u32,
+    pub duplicated: u64,
     /// Acknowledged, and then aborted because their transaction timed out.
     #[serde(default)]
     pub aborted_by_timeout: u32,
@@ -75,15 +75,15 @@ pub struct RunOutcome {
     /// Acknowledged offset commits that were lost.
     pub lost_commits: u32,
     /// Acknowledged records that some consumer group has not processed.
-    pub unprocessed: u32,
+    pub unprocessed: u64,
     /// Records that some group processed more than once.
-    pub reprocessed: u32,
+    pub reprocessed: u64,
     /// The unprocessed records that a group has moved past.
     #[serde(default)]
-    pub skipped: u32,
+    pub skipped: u64,
     /// How far the groups' committed offsets are behind, as `kafka-consumer-groups.sh` shows it; `None` without a group.
     #[serde(default)]
-    pub lag: Option<u32>,
+    pub lag: Option<u64>,
     /// For how long some group was rebalancing, its first join included.
     #[serde(rename = "rebalancingMs", default)]
     pub rebalancing: Millis,
@@ -214,7 +214,7 @@ impl Timeline {
             ack_latency_p99: bytes::latency_percentile(state, 99)
                 .or_else(|| percentile(&mut latencies, 99)),
             storage_factor: replicas.map(|it| it.replicas.len() as u8).max().unwrap_or(0),
-            skipped: skipped_records(state).len() as u32,
+            skipped: skipped_records(state).len() as u64,
             lag: group_lag(state),
             group_bytes: GroupBytes::of(state),
             completion: self.completion(),
@@ -252,7 +252,7 @@ impl RunOutcome {
     #[must_use]
     pub fn of_records(cluster: &Cluster) -> RunOutcome {
         let mut outcome = RunOutcome {
-            unknown: cluster.traffic().buffered(),
+            unknown: cluster.traffic().buffered().into(),
             ends_without_leader: lacks_leader(cluster),
             bytes: ByteOutcome::of(cluster),
             metadata: MetadataOutcome::of(cluster),
@@ -263,37 +263,37 @@ impl RunOutcome {
                 outcome.aborted_by_timeout += batch.count;
             }
             match batch.outcome {
-                ProduceOutcome::Acked(_) => outcome.acknowledged += batch.count,
-                ProduceOutcome::Refused(_) => outcome.rejected += batch.count,
+                ProduceOutcome::Acked(_) => outcome.acknowledged += u64::from(batch.count),
+                ProduceOutcome::Refused(_) => outcome.rejected += u64::from(batch.count),
                 ProduceOutcome::Unknown(_) | ProduceOutcome::Pending => {
-                    outcome.unknown += batch.count
+                    outcome.unknown += u64::from(batch.count)
                 }
             }
         }
         for (id, count) in cluster.lost_records() {
             let batch = cluster.ledger().batch(id);
             if is_data(cluster, batch) {
-                outcome.lost += count;
+                outcome.lost += u64::from(count);
             } else if holds_offsets(cluster, batch.partition) {
                 outcome.lost_commits += count;
             }
         }
-        for batch in written(cluster) {
+        for batch in preloaded_or_written(cluster).filter(|_| cluster.groups().next().is_some()) {
             let is_acked = matches!(batch.outcome, ProduceOutcome::Acked(_));
             let groups: Vec<_> = cluster.subscribers(batch.partition).collect();
             for record in (batch.first.0..batch.first.0 + batch.count).map(RecordId) {
-                outcome.unprocessed += u32::from(
-                    is_acked
-                        && groups
-                            .iter()
-                            .any(|group| !group.has_applied(record) && !group.ignores(record)),
-                );
-                outcome.reprocessed += u32::from(groups.iter().any(|it| it.times_done(record) > 1));
+                let lacks = |group: &GroupStatus<'_>| {
+                    !(group.has_applied(record)
+                        || group.ignores(record)
+                        || group.begins_after(record))
+                };
+                outcome.unprocessed += u64::from(is_acked && groups.iter().any(lacks));
+                outcome.reprocessed += u64::from(groups.iter().any(|it| it.times_done(record) > 1));
             }
         }
-        outcome.reprocessed += u32::from(cluster.groups().any(|group| group.repeated_bytes() > 0));
+        outcome.reprocessed += u64::from(cluster.groups().any(|group| group.repeated_bytes() > 0));
         outcome.duplicated =
-            user_partitions(cluster).map(|id| cluster.duplicated_records(id).len() as u32).sum();
+            user_partitions(cluster).map(|id| cluster.duplicated_records(id).len() as u64).sum();
         outcome.diverged =
             cluster.verdicts().iter().any(|(_, verdict)| verdict.diverged_partition().is_some());
         outcome
@@ -320,11 +320,18 @@ pub fn is_data(cluster: &Cluster, batch: &Batch) -> bool {
 }
 
 /// The batches that the producer wrote during the run.
-pub(crate) fn written(cluster: &Cluster) -> impl Iterator<Item = &Batch> {
+#[doc(hidden)]
+pub fn written(cluster: &Cluster) -> impl Iterator<Item = &Batch> {
     let batches = cluster.ledger().batches().skip(cluster.config().preloads.len());
     batches
         .filter(|(id, batch)| is_data(cluster, batch) && !cluster.ledger().is_external(*id))
         .map(|(_, batch)| batch)
+}
+
+/// The batches that groups are to process.
+fn preloaded_or_written(cluster: &Cluster) -> impl Iterator<Item = &Batch> {
+    let preloaded = cluster.ledger().batches().take(cluster.config().preloads.len());
+    preloaded.map(|(_, batch)| batch).chain(written(cluster))
 }
 
 /// The nearest-rank percentile.
@@ -339,7 +346,8 @@ fn percentile(values: &mut [Millis], percent: usize) -> Option<Millis> {
 pub fn skipped_records(cluster: &Cluster) -> Vec<RecordId> {
     let of_partition = |id| {
         let groups: Vec<_> = cluster.subscribers(id).map(|group| group.has_skipped(id)).collect();
-        let batches = written(cluster).filter(|batch| !groups.is_empty() && batch.partition == id);
+        let batches = preloaded_or_written(cluster)
+            .filter(|batch| !groups.is_empty() && batch.partition == id);
         let records = batches.filter_map(|batch| Some((batch, batch.acked_append?))).flat_map(
             |(batch, append)| {
                 (0..batch.count)
@@ -357,20 +365,21 @@ pub fn skipped_records(cluster: &Cluster) -> Vec<RecordId> {
 /// The sum of every group's lag in each partition that has a leader; `None` without a group.
 #[doc(hidden)]
 #[must_use]
-pub fn group_lag(cluster: &Cluster) -> Option<u32> {
+pub fn group_lag(cluster: &Cluster) -> Option<u64> {
     cluster.groups().next()?;
-    let of_group =
-        |group: GroupStatus<'_>| group.partitions().filter_map(|id| group.lag(id)).sum::<u32>();
+    let of_group = |group: GroupStatus<'_>| {
+        group.partitions().filter_map(|id| group.lag(id)).map(u64::from).sum::<u64>()
+    };
     Some(cluster.groups().map(of_group).sum())
 }
 
 /// How many records failed and may have been written all the same.
 #[doc(hidden)]
 #[must_use]
-pub fn timed_out(state: &Cluster) -> u32 {
+pub fn timed_out(state: &Cluster) -> u64 {
     written(state)
         .filter(|batch| matches!(batch.outcome, ProduceOutcome::Unknown(_)))
-        .map(|batch| batch.count)
+        .map(|batch| u64::from(batch.count))
         .sum()
 }
 

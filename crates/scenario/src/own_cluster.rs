@@ -265,7 +265,7 @@ impl Scenario {
 pub fn default_group() -> GroupConfig {
     GroupConfig {
         consumers: 1,
-        commit: CommitTime::Auto,
+        commit: Some(CommitTime::Auto),
         reset: LogEdge::Earliest,
         ..GroupConfig::new(PartitionId(0), PartitionId(0))
     }

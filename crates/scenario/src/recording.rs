@@ -17,6 +17,8 @@ use highwater_engine::command::Command;
 use highwater_engine::mirror::Site;
 use highwater_engine::pair::{Clusters, Events};
 use highwater_engine::{Cluster, Fact, Refusal};
+use highwater_protocol::lag::Millis;
+pub(crate) use waiting::STEPPED_WITHOUT_SIZES;
 
 use crate::availability::AvailabilityLog;
 use crate::budget::{self, WORK_MAX};
@@ -67,6 +69,8 @@ pub(crate) struct Recording {
     pub(crate) has_lacked_unclean_election: bool,
     /// The first position at which a crash of the producer had interrupted its traffic.
     interrupted_from: Option<usize>,
+    /// The end of each skip after which a copy or a log recovery was still in progress.
+    pub(crate) skips_in_rebuilds: Vec<Millis>,
 }
 
 impl Recording {
@@ -83,6 +87,7 @@ impl Recording {
             offline_from: None,
             has_lacked_unclean_election: false,
             interrupted_from: None,
+            skips_in_rebuilds: Vec::new(),
             frames: Default::default(),
             client_availability: None,
             availability,
@@ -206,6 +211,9 @@ impl Recording {
             has_lacked_unclean_election: self.has_lacked_unclean_election,
             offline_from: self.offline_from.filter(|from| *from <= len),
             interrupted_from: self.interrupted_from.filter(|from| *from <= position),
+            skips_in_rebuilds: Vec::from_iter(
+                self.skips_in_rebuilds.iter().copied().filter(|at| *at <= head.now()),
+            ),
             availability: self.availability.forked_at(head.source()),
             client_availability: self
                 .client_availability
@@ -247,13 +255,27 @@ impl Recording {
         if self.is_full() {
             return Err(Refusal::Full);
         }
-        let was_live = self.is_live();
+        let (was_live, command) = (self.is_live(), Rc::new(command));
+        self.prepare(&command);
         self.head.submit(&command, &mut self.scratch)?;
         if was_live && !self.head.active().producer().is_up() {
             self.interrupted_from.get_or_insert(self.len + 1);
         }
-        self.push(FrameCause::Command(Rc::new(command)), StepKind::Other);
+        self.push(FrameCause::Command(command), StepKind::Other);
         Ok(())
+    }
+
+    fn prepare(&mut self, command: &Rc<Command>) {
+        while self.head.prepare(command, &mut self.scratch) {
+            self.push(FrameCause::Prepare(Rc::clone(command)), StepKind::Other);
+        }
+    }
+
+    /// Writes what is due of a load with many partitions, as if it ended now, so that the outcome counts those writes.
+    pub(crate) fn write_due_records(&mut self) {
+        if !self.is_full() && self.head.active().has_long_rounds() {
+            self.prepare(&Rc::new(Command::StopTraffic));
+        }
     }
 
     /// Notes what just became of `head`, with the events in `scratch`, which is left empty.
@@ -270,6 +292,9 @@ impl Recording {
             budget::step_of(&self.head),
             "replication leaves the producer alone"
         );
+        if cause == FrameCause::Skip && self.head.is_rebuilding() {
+            self.skips_in_rebuilds.push(self.head.now());
+        }
         let appended = self.scratch.iter().map(|it| budget::appended(it)).sum::<u32>();
         self.appended += appended;
         self.work += self.step_cost + appended;
@@ -338,6 +363,7 @@ fn replay(state: &mut Clusters, frame: &Frame, events: &mut Events) {
             // It was accepted in this very state when it was recorded.
             let _ = state.submit(command, events);
         }
+        FrameCause::Prepare(command) => _ = state.prepare(command, events),
         FrameCause::Skip => _ = state.skip(frame.at - state.now(), events),
         FrameCause::Time => state.run_until(frame.at, events),
     }

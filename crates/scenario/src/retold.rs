@@ -85,7 +85,7 @@ fn script(timeline: &Timeline) -> Vec<Statement> {
     for (position, frame) in timeline.frames().enumerate() {
         let command = match &frame.cause {
             FrameCause::Command(command) => Some(Action::Command((**command).clone())),
-            FrameCause::Step | FrameCause::Time | FrameCause::Skip => None,
+            FrameCause::Step | FrameCause::Time | FrameCause::Skip | FrameCause::Prepare(_) => None,
         };
         let said = says.next_if(|(from, _)| *from <= position);
         let said = said.map(|(_, text)| Action::Say(text.clone()));
@@ -104,6 +104,7 @@ fn script(timeline: &Timeline) -> Vec<Statement> {
 
 /// What leads from one position to another: time, and steps where that is not enough.
 pub(crate) fn between(timeline: &Timeline, from: usize, to: usize) -> Vec<Action> {
+    let to = (from..to).rfind(|index| !timeline.prepares(*index)).map_or(from, |index| index + 1);
     let (mut now, at) = (timeline.time_at(from), timeline.time_at(to));
     if timeline.clusters_at(to).next_at().is_none_or(|next| at < next) {
         // All that was due by then had happened.

@@ -12,7 +12,7 @@ mod value;
 use std::fmt;
 
 use highwater_engine::capacity::FastForward;
-use highwater_protocol::client_library::{ClientLibrary, ProducerDefaults};
+use highwater_protocol::client_library::ClientLibrary;
 use highwater_protocol::control::UncleanElection;
 use highwater_protocol::lag::Millis;
 use highwater_protocol::log_config::LogSetting;
@@ -34,7 +34,7 @@ pub(crate) use value::Encoded;
 /// The most brokers.
 pub(crate) const MOST_BROKERS: u32 = BrokerId::MAX.0 as u32 + 1;
 /// The most partitions of one topic.
-pub(crate) const MOST_PARTITIONS: u32 = 64;
+pub(crate) const MOST_PARTITIONS: u32 = 256;
 /// The longest delay or processing time: an hour.
 pub(crate) const MOST_MS: u32 = 3_600_000;
 /// The unit `d`.
@@ -43,11 +43,6 @@ pub(crate) const DAY: Millis = 86_400_000;
 pub(crate) const MOST_QUEUED: u32 = 20_000;
 /// The most times that a producer tries a write again.
 pub(crate) const MOST_RETRIES: u32 = 1_000;
-
-/// The `retries` of a `produce` statement with a library's defaults.
-pub(crate) fn default_retries(client: ProducerDefaults) -> u32 {
-    client.retries.unwrap_or(MOST_RETRIES)
-}
 
 /// The most brokers that a link or a flag may ask for, so that no link makes a page slow.
 #[doc(hidden)]
@@ -116,6 +111,12 @@ impl Setting {
     #[must_use]
     pub fn is_of_group(self) -> bool {
         matches!(self.row().scope, Scope::Group | Scope::App)
+    }
+
+    /// Whether it is a timeout of the producer, or says how the application sends.
+    #[must_use]
+    pub fn is_of_producer(self) -> bool {
+        self.row().scope == Scope::Set && self.row().is_compared
     }
 
     /// Its key in a link.

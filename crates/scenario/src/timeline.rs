@@ -32,7 +32,7 @@ use crate::deviation::Deviation;
 use crate::fit::Fit;
 use crate::model::Scenario;
 use crate::prediction::Prediction;
-use crate::recording::{Frame, Recording};
+use crate::recording::{Frame, FrameCause, Recording};
 use crate::run::{Executed, Expectation, Played, ScriptEnd};
 use crate::script::Text;
 use crate::settings::Settings;
@@ -132,6 +132,18 @@ impl Timeline {
     #[must_use]
     pub fn frame(&self, index: usize) -> Option<&Frame> {
         self.recording().frames(self.shown()).frame(index)
+    }
+
+    /// Whether the frame at an index divides a load before a command.
+    pub(crate) fn prepares(&self, index: usize) -> bool {
+        self.frame(index).is_some_and(|frame| matches!(frame.cause, FrameCause::Prepare(_)))
+    }
+
+    /// The index of the frame that carries out a command which was given at a position.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn command_frame(&self, position: usize) -> usize {
+        (position..).find(|index| !self.prepares(*index)).unwrap_or(position)
     }
 
     /// Every frame of the selected branch.
@@ -281,6 +293,7 @@ impl Timeline {
         recording.wait_for(place);
         let (position, at) = (recording.len(), recording.head().now());
         recording.command(command.clone())?;
+        let after = recording.len();
         let command = Rc::new(command);
         let kind = UserActionKind::Command(Rc::clone(&command));
         let action = UserAction { position, at: recording.place_of(position), kind };
@@ -290,7 +303,7 @@ impl Timeline {
         self.actions = self.branches.actions(self.selected);
         self.other = Some(recording);
         self.undone.clear();
-        Ok(position + 1)
+        Ok(after)
     }
 
     /// Whether a command could be carried out at a position.
@@ -410,6 +423,6 @@ impl Timeline {
     pub fn redo(&mut self) -> Option<usize> {
         let branch = self.undone.pop()?;
         self.take(branch);
-        self.branches.origin(branch).map(|origin| origin.position + 1)
+        self.branches.origin(branch).map(|origin| self.command_frame(origin.position) + 1)
     }
 }

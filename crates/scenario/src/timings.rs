@@ -55,9 +55,8 @@ impl Scenario {
     /// The producer's timeouts that its text sets.
     pub(crate) fn producer_timeouts(&self) -> ProducerTimeouts {
         let value = |setting| {
-            let timing =
-                all().find(|timing| timing.setting == setting && self.sets_timing(timing))?;
-            Some((timing.get)(&self.config.timings))
+            let Field::Timing(get, set) = Setting::row(setting).field else { return None };
+            self.sets_timing(&Timing { setting, get, set }).then(|| get(&self.config.timings))
         };
         ProducerTimeouts {
             request: value(Setting::RequestTimeout),

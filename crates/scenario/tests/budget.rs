@@ -17,7 +17,7 @@ use highwater_scenario::{
 use proptest::prelude::*;
 
 /// A cluster as large as may be, for an hour.
-const LARGE: &str = "scenario large\ncluster brokers=32 generation=strict\n\
+const LARGE: &str = "scenario large\ncluster brokers=32 generation=strict fast.forward=off\n\
                      topic t rf=10 partitions=64\nwait 60min\nexpect quiet\n";
 
 fn play(text: &str) -> Timeline {
@@ -79,26 +79,26 @@ fn a_cluster_has_so_many_replicas_and_no_more() {
     let topics = |count: u32, last: u32| {
         let mut text = String::from("scenario wide\ncluster brokers=2 generation=strict\n");
         for topic in 1..count {
-            text += &format!("topic t{topic} rf=2 partitions=64\n");
+            text += &format!("topic t{topic} rf=2 partitions=130\n");
         }
         text + &format!("topic last partitions={last} rf=2\n")
     };
-    let all = Scenario::parse(&topics(5, 64)).expect("there is room for just these");
+    let all = Scenario::parse(&topics(5, 130)).expect("there is room for just these");
     let most = Settings::NONE.with_replication_factor(Some(9)).with_brokers(Some(9));
     let replicas =
         |topic: &TopicConfig| topic.assignments.iter().map(|list| list.len()).sum::<usize>();
-    assert_eq!(most.config(&all).topics.iter().map(replicas).sum::<usize>(), 640);
+    assert_eq!(most.config(&all).topics.iter().map(replicas).sum::<usize>(), 1_300);
 
-    let says = "a cluster has at most 640 replicas in total: found";
+    let says = "a cluster has at most 1300 replicas in total: found";
     let large = LARGE.replace("rf=10", "rf=32");
     assert_eq!(mistake(&large), format!("3:26: {says} `2048`"));
-    assert_eq!(mistake(&topics(6, 1)), format!("8:23: {says} `2`"));
+    assert_eq!(mistake(&topics(6, 1)), format!("8:23: {says} `1302`"));
     // More of them than 16 bits can number.
-    assert_eq!(mistake(&topics(1_100, 64)), format!("8:26: {says} `128`"));
-    let grown = topics(5, 1) + "grow last to=64\n";
+    assert_eq!(mistake(&topics(1_100, 130)), format!("8:26: {says} `1560`"));
+    let grown = topics(5, 1) + "grow last to=130\n";
     assert!(Scenario::parse(&grown).is_ok());
     let grown = grown.replace("topic last", "topic small rf=1\ntopic last");
-    assert_eq!(mistake(&grown), format!("8:23: {says} `128`"));
+    assert_eq!(mistake(&grown), format!("8:23: {says} `1301`"));
 }
 
 #[test]

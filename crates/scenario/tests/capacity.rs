@@ -20,7 +20,8 @@ const GB: u64 = 1_000 * MB;
 
 /// A text for Kafka 4.4 with the rest of its `cluster` line, and with `;` between its lines.
 pub(crate) fn text(rest: &str) -> String {
-    let release = if rest.contains("kafka=") { "" } else { "kafka=4.4" };
+    let release =
+        if rest.contains("kafka=") || rest.contains("generation=") { "" } else { "kafka=4.4" };
     format!("scenario s\ncluster {release} {}", rest.replace(';', "\n"))
 }
 
@@ -58,15 +59,15 @@ fn assert_near(found: u64, expected: u64, percent: u64) {
 
 #[test]
 fn a_follower_with_a_slow_disk_leaves_the_isr_at_peak_load_and_returns() {
-    play("brokers=3; topic t rf=3 min.insync.replicas=2; disk-speed 2 5MB/s; traffic 4MB/s; wait 1h; expect isr has 2
-        traffic 10MB/s; wait 29s; expect isr has 2; wait 25s; expect isr = 0,1; expect falling-behind 2
-        wait 546s; traffic 2MB/s; wait 950s; expect isr = 0,1; wait 100s; expect isr has 2");
+    play("brokers=3; topic t rf=3 min.insync.replicas=2; disk-speed 2 5MB/s; traffic 4MB/s producers=unlimited; wait 1h; expect isr has 2
+        traffic 10MB/s producers=unlimited; wait 29s; expect isr has 2; wait 25s; expect isr = 0,1; expect falling-behind 2
+        wait 546s; traffic 2MB/s producers=unlimited; wait 950s; expect isr = 0,1; wait 100s; expect isr has 2");
 }
 
 #[test]
 fn traffic_that_followers_keep_up_with_is_acknowledged_as_fast_as_records() {
     let [sized, plain] = ["40MB/s", "1/s"].map(|rate| {
-        play(&format!("brokers=3 network.speed=100MB/s; topic t rf=3; traffic {rate}; wait 40s"))
+        play(&format!("brokers=3 linger.ms=0 network.speed=100MB/s; topic t rf=3; traffic {rate} producers=unlimited; wait 40s"))
             .outcome()
     });
     assert_eq!(sized.ack_latency_p99, plain.ack_latency_p99);
@@ -132,11 +133,12 @@ fn a_power_cut_loses_writes_although_a_segment_has_just_rolled() {
 #[test]
 fn writes_that_time_out_behind_slow_followers_count_as_an_outage() {
     let run = play(
-        "brokers=3 network.speed=100MB/s; topic t rf=3 min.insync.replicas=2; traffic 80MB/s; wait 10min",
+        "brokers=3 network.speed=100MB/s; topic t rf=3 min.insync.replicas=2; traffic 80MB/s producers=unlimited; wait 10min",
     );
     // Each follower gets 50 MB/s, so the acknowledged writes account for only a part of the time.
     let acknowledging = bytes(&run).acknowledged / (50 * MB) * 1_000;
-    assert!(acknowledging < 300_000, "{:?}", run.outcome());
+    // After 320 s, their backlog takes as long as `delivery.timeout.ms`.
+    assert_near(acknowledging, 320_000, 2);
     assert!(run.outcome().without_writes > 600_000 - acknowledging, "{:?}", run.outcome());
 }
 

@@ -134,8 +134,6 @@ fn statements() {
         expect![[r#"
             4:12: unexpected input: found the end of the line; accepted: to
             5:6: there is no such topic: found `order`; accepted: orders; did you mean `orders`?
-            6:16: the number is out of range: found `65`; accepted: a number from 1 to 64
-            7:14: there is no such partition: found `orders-1`; accepted: orders-0; did you mean `orders-0`?
         "#]],
     );
     check_text(
@@ -326,7 +324,7 @@ fn the_setup_fits_together() {
         "set network.delay.ms=5\nset network.delay.ms=6\nset network.dely.ms=1\n",
         expect![[r#"
             5:5: already specified on line 4: found `network.delay.ms`
-            6:5: unexpected input: found `network.dely.ms`; accepted: network.delay.ms, replica.lag.time.max.ms, replica.fetch.wait.max.ms, replica.fetch.backoff.ms, replica.high.watermark.checkpoint.interval.ms, broker.heartbeat.interval.ms, broker.session.timeout.ms, request.timeout.ms, retry.backoff.ms, delivery.timeout.ms, buffer.memory, max.block.ms, metadata.recovery.strategy, transaction.timeout.ms, boot.ms, restart.pause.ms, initial.broker.registration.timeout.ms, log.dir.failure.timeout.ms, writeback, log.flush.scheduler.interval.ms, log.retention.check.interval.ms, log.initial.task.delay.ms, remote.log.manager.task.interval.ms, follower.fetch.last.tiered.offset.enable, log.segment.delete.delay.ms, replica.fetch.max.bytes, replica.socket.receive.buffer.bytes, offsets.topic.replication.factor, offsets.retention.minutes, offsets.retention.check.interval.ms, transaction.state.log.replication.factor, transaction.state.log.min.isr, group.min.session.timeout.ms, group.max.session.timeout.ms, group.consumer.session.timeout.ms, zookeeper.session.timeout.ms; did you mean `network.delay.ms`?
+            6:5: unexpected input: found `network.dely.ms`; accepted: network.delay.ms, replica.lag.time.max.ms, replica.fetch.wait.max.ms, replica.fetch.backoff.ms, replica.high.watermark.checkpoint.interval.ms, broker.heartbeat.interval.ms, broker.session.timeout.ms, request.timeout.ms, retry.backoff.ms, delivery.timeout.ms, linger.ms, buffer.memory, max.block.ms, send, resend.after.ms, source.waits, metadata.recovery.strategy, transaction.timeout.ms, boot.ms, restart.pause.ms, initial.broker.registration.timeout.ms, log.dir.failure.timeout.ms, writeback, log.flush.scheduler.interval.ms, log.retention.check.interval.ms, log.initial.task.delay.ms, remote.log.manager.task.interval.ms, follower.fetch.last.tiered.offset.enable, log.segment.delete.delay.ms, replica.fetch.max.bytes, replica.socket.receive.buffer.bytes, offsets.topic.replication.factor, offsets.retention.minutes, offsets.retention.check.interval.ms, transaction.state.log.replication.factor, transaction.state.log.min.isr, group.min.session.timeout.ms, group.max.session.timeout.ms, group.consumer.session.timeout.ms, zookeeper.session.timeout.ms; did you mean `network.delay.ms`?
         "#]],
     );
     check(

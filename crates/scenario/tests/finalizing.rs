@@ -56,7 +56,7 @@ fn enabling_elr_lowers_a_minimum_that_only_the_brokers_have() {
         let run = play(
             cluster,
             &format!(
-                "{script}; {failure}; produce m; wait 1s; expect {result}; expect {elr} = none"
+                "{script}; {failure}; produce m retries=0; wait 1s; expect {result}; expect {elr} = none"
             ),
         );
         let found = (run.last().kafka().has_elr(), run.last().min_insync_replicas(PartitionId(0)));

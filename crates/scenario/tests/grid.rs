@@ -96,7 +96,7 @@ fn texts_with_fixed_numbers_reach_their_end() {
 }
 
 #[track_caller]
-fn assert_grid(link: &str, count: fn(RunOutcome) -> u32, expected: impl Fn(Position) -> u32) {
+fn assert_grid(link: &str, count: fn(RunOutcome) -> u64, expected: impl Fn(Position) -> u64) {
     let (slug, base) = link.split_once('?').unwrap_or((link, ""));
     for (at, run) in sweep(library::scenario(slug).unwrap(), base) {
         assert_eq!(count(run.outcome()), expected(at), "{link} {at:?}");
@@ -109,7 +109,7 @@ fn loses_one(link: &str, when: fn(Position) -> bool) {
 }
 
 #[track_caller]
-fn rejects(link: &str, count: fn(Position) -> u32) {
+fn rejects(link: &str, count: fn(Position) -> u64) {
     assert_grid(link, |outcome| outcome.rejected, count);
 }
 
@@ -133,7 +133,7 @@ fn two_crashes() {
 #[test]
 fn acks_min_isr() {
     rejects("acks-min-isr", |at| {
-        u32::from(at.rf >= 2 && at.min_isr == at.rf) + u32::from(at.min_isr >= 2)
+        u64::from(at.rf >= 2 && at.min_isr == at.rf) + u64::from(at.min_isr >= 2)
     });
     rejects("acks-min-isr?acks=1", |_| 0);
     loses_one("acks-min-isr", |_| false);
@@ -145,7 +145,7 @@ fn one_broker_down() {
     rejects("min-equals-rf", |at| (at.rf >= 2 && at.min_isr == at.rf).into());
     rejects("clean-failover", |at| (at.min_isr == at.rf).into());
     loses_one("clean-failover", |_| false);
-    rejects("no-spare-replica", |at| if at.min_isr == at.rf { u32::from(at.rf.min(2)) } else { 0 });
+    rejects("no-spare-replica", |at| if at.min_isr == at.rf { u64::from(at.rf.min(2)) } else { 0 });
 }
 
 /// A record that only the leader's page cache has does not survive a power cut.

@@ -25,7 +25,7 @@ fn the_last_value_of_each_setting_survives_formatting() {
             Kind::Long(_) | Kind::Bytes(_) => i64::MAX.to_string(),
             Kind::SocketBuffer(..) => "-1".to_owned(),
             Kind::Release if *setting == Setting::Finalized => "4.3".to_owned(),
-            Kind::Duration => "7s".to_owned(),
+            Kind::Duration | Kind::Micros => "7s".to_owned(),
             Kind::List(example) => example.to_owned(),
             kind => kind.words().last().unwrap().to_string(),
         };
@@ -41,6 +41,9 @@ fn the_last_value_of_each_setting_survives_formatting() {
                 format!("cluster brokers=3 {release} {pair}\ntopic t rf=3")
             }
             Scope::Set if *setting == Setting::Writeback => {
+                format!("cluster brokers=3 kafka=4.4 {pair}\ntopic t rf=3")
+            }
+            Scope::Cluster if *setting == Setting::ClientVersion => {
                 format!("cluster brokers=3 kafka=4.4 {pair}\ntopic t rf=3")
             }
             Scope::Topic if *setting == Setting::FlushMs => {

@@ -98,7 +98,7 @@ fn outcome_verdicts_and_missing_agree_after_every_failure() {
             let lost = run.outcome().lost;
             let missing = run.last().discrepancies(PartitionId(0), Discrepancy::Missing).unwrap();
             assert_eq!(
-                (lost_by_verdicts(&run), missing.len() as u32),
+                (u64::from(lost_by_verdicts(&run)), missing.len() as u64),
                 (lost, lost),
                 "{} {settings}",
                 failure.name

@@ -204,7 +204,7 @@ fn the_outcome_times_an_outage() {
 }
 
 /// Acknowledged, lost, failed and duplicated records of 10 per second, written from a second before the failure.
-fn traffic(failure: &str, settings: &str) -> [u32; 4] {
+fn traffic(failure: &str, settings: &str) -> [u64; 4] {
     let run =
         holds(&format!("traffic 10/s; wait 1s; {failure}; traffic off; until quiet"), settings);
     assert!(as_scenario(&run).is_some());

@@ -48,6 +48,7 @@ fn stepped(timeline: &Timeline) -> Vec<Cluster> {
             FrameCause::Command(command) => {
                 state.submit(command, &mut events).expect("it was accepted before");
             }
+            FrameCause::Prepare(command) => assert!(state.prepare(command, &mut events)),
             FrameCause::Skip => _ = state.skip(frame.at - state.now(), &mut events),
             FrameCause::Time => state.run_until(frame.at, &mut events),
         }

@@ -60,9 +60,15 @@ fn broker_settings_play_at_both_ends_of_their_ranges() {
             _ => continue,
         };
         for value in ends {
+            // The Java producer of a release does not start unless its timeouts go together.
+            let kafka = if row.text.ends_with("timeout.ms") && row.is_compared {
+                "generation=elr"
+            } else {
+                ""
+            };
             let script = "produce a retries=5; stop 0 crash; wait 200ms";
             play(&format!(
-                "brokers=2; set {}={value}; topic t rf=2 retention.ms=1; {script}",
+                "brokers=2 {kafka}; set {}={value}; topic t rf=2 retention.ms=1; {script}",
                 row.text
             ));
         }

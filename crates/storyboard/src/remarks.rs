@@ -1,6 +1,6 @@
 //! What a reader has to know besides a result and its cause.
 
-use highwater_assessment::{assumptions, exhaustion, notices, remarks};
+use highwater_assessment::{assumptions, clients, exhaustion, notices, remarks};
 use highwater_messages::{Lang, decisions};
 use highwater_scenario::RunOutcome;
 
@@ -25,10 +25,12 @@ pub enum Remark {
     /// Why MirrorMaker never catches up.
     SlowMirror,
     Assumptions,
+    /// The clients and their `acks`.
+    Clients,
 }
 
 impl Remark {
-    pub const ALL: [Remark; 8] = [
+    pub const ALL: [Remark; 9] = [
         Remark::SafeOrder,
         Remark::Slowdown,
         Remark::EndlessCopy,
@@ -37,6 +39,7 @@ impl Remark {
         Remark::Settings,
         Remark::SlowMirror,
         Remark::Assumptions,
+        Remark::Clients,
     ];
 }
 
@@ -57,6 +60,7 @@ impl Storyboard {
                 Remark::OffsetsTopic => {}
                 Remark::Settings => texts.extend(remarks::of_settings(run, outcome, lang)),
                 Remark::SlowMirror => texts.extend(remarks::slow_mirror(run, lang)),
+                Remark::Clients => texts.extend(clients::paragraph(run, lang)),
                 Remark::Assumptions => {
                     texts.extend(match self.result().and_then(|result| result.comparison()) {
                         Some(comparison) => assumptions::below_comparison(run, comparison, lang),

@@ -13,7 +13,7 @@ mod writes;
 use std::rc::Rc;
 
 use highwater_assessment::assessment::{
-    Assessment, Details, Measure, OUTAGE_MS, RecordsResult, ResultLine, Status,
+    Assessment, Details, Measure, RecordsResult, ResultLine, Status,
 };
 use highwater_assessment::changed::Change;
 use highwater_assessment::comparison::{Comparison, Length};
@@ -152,9 +152,7 @@ impl RunResult {
                     || comparison.not_comparable.is_some()
                     || self.cause.question().is_some()
             }
-            None => {
-                matches!(run.status(), Status::Harmed(_)) || run.outcome.without_writes >= OUTAGE_MS
-            }
+            None => matches!(run.status(), Status::Harmed(_)) || run.writes.count > 0,
         }
     }
 
@@ -275,8 +273,11 @@ fn start(runs: &[&Timeline], assessments: &[&Assessment]) -> Option<Option<Milli
     let has_delay = assessments
         .iter()
         .any(|run| run.outcome.without_writes == 0 && run.harm(Measure::LongestWait).is_some());
-    // A broker can slow down the producers without one, too.
-    let has_slowdown = assessments.iter().any(|run| run.harm(Measure::WriteRateDrop).is_some());
+    // The producers can be too slow without one, too.
+    let is_slow = |run: &&Assessment| {
+        [Measure::WriteRateDrop, Measure::Blocked].iter().any(|it| run.harm(*it).is_some())
+    };
+    let has_slowdown = assessments.iter().any(is_slow);
     let without_fault = (has_delay || has_slowdown).then_some(None);
     faults.map(|fault| Some(fault.saturating_sub(LEAD_MS))).min().or(without_fault)
 }

@@ -53,7 +53,7 @@ fn a_single_harmed_run_has_a_cause() {
     for (lines, words) in [
         (format!("{GROUP} each=2s;traffic 1/s;wait 60s"), "faster than consumer 1"),
         (format!("{GROUP};traffic 1/s;wait 10s;stop g1 clean;wait 60s"), "No consumer"),
-(format!("{GROUP} each=1s fails=1 dead-letter=false auto.offset.reset=earliest;produce a x3;wait 20s;start g1;wait 20s"), "could not process a1"),
+(format!("{GROUP} each=1s fails=1 commit=after dead-letter=false auto.offset.reset=earliest;produce a x3;wait 20s;start g1;wait 20s"), "could not process a1"),
         (format!("{GROUP} each=1s fails=5 retries=100;traffic 1/s;wait 60s"), "kept retrying #F"),
         (format!("{GROUP} each=2s auto.offset.reset=earliest;wait 5s;produce a x3;wait 3s;stop g1 crash;start g1;wait 90s"), "crashed before it committed the offset of a0"),
         (format!("{GROUP};wait 5s;produce a;wait 5s;stop g1 clean;produce b x3;wait 1s;delete-records = 2;start g1;wait 30s"), "no longer retained"),
@@ -133,8 +133,39 @@ fn each_harm_of_a_load_has_its_cause() {
             "Consumer 1 crashed before it committed",
         ),
         (
-            ";topic t rf=3;preload name=old size=20MB;group t consumers=1 each=1s auto.offset.reset=earliest;wait 200s",
+            ";topic t rf=3;preload name=old size=20MB;group t consumers=1 each=1s auto.offset.reset=earliest;wait 400s",
             "longer than max.poll.interval.ms",
+        ),
+        (";topic t rf=3;traffic 2MB/s producers=1;wait 1min", "batch.size was too small"),
+        ("send=sync;topic t rf=3;traffic 100/s;wait 1min", "the ack of each record"),
+        ("send=resend;topic t rf=3;freeze 1;produce m;wait 4s;resume 1;wait 5s", "sent m again"),
+        (
+            "send=resend;topic t rf=3;group t consumers=1;wait 5s;freeze 1;produce m;wait 4s;resume 1;wait 9s",
+            "sent m again",
+        ),
+        (
+            ";set request.timeout.ms=100;topic t rf=2;idempotence off;slow 1 200ms;wait 2s;produce m retries=3;wait 20s",
+            "idempotence",
+        ),
+        (
+            ";topic t rf=3;group t consumers=1 each=1ms commit=before;traffic 2000/s;wait 20500ms;stop g1 crash;start g2;wait 1min",
+            "before processing it",
+        ),
+        (
+            ";topic t rf=3;group t consumers=1;traffic 2000/s;wait 20900ms;stop g1 crash;start g2;wait 1min",
+            "crashed before it committed",
+        ),
+        (
+            ";topic t rf=3;assign t-0 = 1,2,0;topic __consumer_offsets rf=3;group t consumers=1 commit=after;traffic 1/s;wait 5500ms;freeze 0;wait 1min",
+            "was frozen, and commitSync() blocked",
+        ),
+        (
+            ";topic t rf=3;assign t-0 = 2,0,1;group t consumers=1;traffic 2/s;wait 30s;isolate 2;wait 6min",
+            "kept fetching from broker 2",
+        ),
+        (
+            ";topic t rf=3 retention.ms=-1;preload name=old records=9;group t consumers=1 auto.offset.reset=earliest;wait 10s;stop g1 clean;wait 8d;start g1;wait 1min",
+            "offset had expired",
         ),
         // Broker 2 could append its own partitions, if it did not have to fetch the others.
         (
@@ -151,19 +182,19 @@ fn the_producers_of_two_releases_are_the_cause_where_they_differ() {
     for (lines, before, words) in [
         (
             "rf=3;traffic 1/s;wait 30s;stop all crash;wait 10min;start all;wait 2min",
-            "3.9",
+            "kafka=2.0",
             "KIP-1102",
         ),
         (
-            "partitions=6 rf=2 min.insync.replicas=2;traffic 3MB/s to t producers=1;wait 30s;stop 0 clean;wait 1min;start 0;wait 2min",
-            "2.8",
+            "partitions=6 rf=2 min.insync.replicas=2;set network.delay.ms=1;traffic 3MB/s to t producers=1;wait 30s;stop 0 clean;wait 1min;start 0;wait 2min",
+            "gen=kip279",
             "KIP-794",
         ),
     ] {
         let text =
             format!("scenario s;cluster kafka=4.4 brokers=3;topic t {lines}").replace(';', "\n");
         let run = Timeline::run(Rc::new(Scenario::parse(&text).expect(lines)), Settings::NONE);
-        let before = Settings::read(&format!("kafka={before}")).unwrap();
+        let before = Settings::read(before).unwrap();
         assert_cause(&Storyboard::new(run.unwrap(), Some(before)), words);
     }
 }

@@ -20,18 +20,18 @@ use crate::stress::{Estimate, Trial};
 
 /// MirrorMaker and an outbox relay also duplicate records, which idempotence does not prevent.
 #[must_use]
-pub fn duplicated_by_retries(state: &Cluster) -> u32 {
+pub fn duplicated_by_retries(state: &Cluster) -> u64 {
     let ledger = state.ledger();
     user_partitions(state)
         .flat_map(|id| state.duplicated_records(id))
         .filter_map(|it| ledger.batch_of(it))
         .filter(|(id, _)| !ledger.is_external(*id) && ledger.batch(*id).appends.len() > 1)
-        .count() as u32
+        .count() as u64
 }
 
 /// The duplicates and the reordered records that retries have left in the logs: `1 duplicated`, `3 out of order`.
 #[must_use]
-pub fn retry_harms(state: &Cluster, duplicated: u32, lang: Lang) -> Vec<String> {
+pub fn retry_harms(state: &Cluster, duplicated: u64, lang: Lang) -> Vec<String> {
     let reordered: u32 = user_partitions(state).map(|id| state.reordered_records(id)).sum();
     let duplicates = (duplicated > 0).then(|| {
         let all = RunOutcome::of_records(state);
@@ -50,7 +50,7 @@ pub fn retry_harms(state: &Cluster, duplicated: u32, lang: Lang) -> Vec<String> 
 
 /// The same as a sentence with its remedy, for a run with traffic.
 #[must_use]
-pub fn of_retries(state: &Cluster, duplicated: u32, lang: Lang) -> Option<String> {
+pub fn of_retries(state: &Cluster, duplicated: u64, lang: Lang) -> Option<String> {
     let harms = retry_harms(state, duplicated, lang);
     (state.traffic().records > 0 && !harms.is_empty())
         .then(|| words::retries_harm(lang, harms.join(", ")))

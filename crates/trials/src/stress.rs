@@ -8,6 +8,7 @@ use std::ops::Range;
 use std::rc::Rc;
 
 use highwater_assessment::assessment::Assessment;
+use highwater_engine::capacity::Amount;
 use highwater_protocol::lag::Millis;
 use highwater_scenario::model::Scenario;
 use highwater_scenario::settings::{Scope, Setting};
@@ -26,8 +27,8 @@ pub const INCIDENTS_MAX: u32 = 10_000;
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default, Serialize, Deserialize)]
 pub struct Trial {
     /// How many acknowledged records were lost.
-    pub lost: u32,
-    /// The size of the lost records; 0 without a load.
+    pub lost: u64,
+    /// The size of the lost records; 0 unless the run counts in bytes.
     pub lost_bytes: u64,
     /// The time without writes.
     pub without_writes: Millis,
@@ -70,8 +71,14 @@ pub fn play_scenario(scenario: Scenario, positions: &[Position], base: &Settings
         }
         match run.as_ref().map(Assessment::of) {
             Some(cell) => Trial {
-                lost: cell.outcome.lost,
-                lost_bytes: cell.outcome.bytes.map_or(0, |bytes| bytes.lost),
+                lost: match cell.outcome.amounts().lost {
+                    Amount::Records(count) => count,
+                    Amount::Bytes(_) => cell.outcome.lost,
+                },
+                lost_bytes: match cell.outcome.amounts().lost {
+                    Amount::Records(_) => 0,
+                    Amount::Bytes(bytes) => bytes,
+                },
                 without_writes: cell.outcome.without_writes,
                 is_undecided: cell.outcome.lost == 0
                     && !cell.loses_metadata()

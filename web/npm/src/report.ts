@@ -157,7 +157,7 @@ export interface ByteOutcome {
 /** What the application could not write because `send()` blocked. */
 export interface BlockedWrites {
   /** The cause of the first block. */
-  cause: "outage" | "slow-replica" | "no-metadata";
+  cause: "outage" | "slow-replica" | "no-metadata" | "ack";
   /** For how long writes had waited by then. */
   afterMs: number;
   timeMs: number;
@@ -165,6 +165,10 @@ export interface BlockedWrites {
   neverSent: number;
   /** How many writes reached `max.block.ms`. */
   timeouts: number;
+  /** With `source.waits`, the longest time for which a record stayed in the source after it was due. */
+  sourceWaitMs: number;
+  /** The bytes that are due, and still in that source at the end. */
+  inSource: number;
   /** Only if the traffic is given in records of this size. */
   recordSize?: number;
 }

@@ -11,7 +11,7 @@ import * as reader from "./reader.mjs";
 const { open } = useBrowser(DETAILED);
 
 const LARGE = `scenario large
-cluster brokers=32 generation=strict
+cluster brokers=32 generation=strict fast.forward=off
 topic t rf=10 partitions=64
 wait 60min
 `;

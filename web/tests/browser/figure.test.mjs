@@ -294,7 +294,7 @@ test("one file has everything, and runs from a disk", async (t) => {
   assert.equal(await page.locator("select").inputValue(), "two-crashes");
   await page.locator("select").selectOption("second-partition");
   await inside(page, "h3").filter({ hasText: /재시작|restart/ }).waitFor();
-  assert.ok(statSync(join(DIST, "offline.html")).size <= 1_960_000);
+  assert.ok(statSync(join(DIST, "offline.html")).size <= 2_050_000);
 });
 
 test("settings that are none are named in the figure's place", async (t) => {

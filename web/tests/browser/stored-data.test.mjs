@@ -11,11 +11,11 @@ import { keysOf, missing, released, releasedBytes, RELEASES } from "../support/r
 
 const { open } = useBrowser();
 
-/** On a live run the scrubber's value is a time. Its English text begins with the position in every run. */
-async function position(page) {
-  const text = await page.getByTestId("scrubber").getAttribute("aria-valuetext");
-  return Number(/\d[\d,]*/.exec(text)[0].replaceAll(",", ""));
-}
+const UNITS = { ms: 1, s: 1e3, min: 6e4, h: 36e5, d: 864e5 };
+
+/** The milliseconds of a time such as `1 h 2 min 0.5 s`, or of a link's `2550ms.1`. */
+const millis = (text) =>
+  Math.round([...text.replaceAll(",", "").matchAll(/(\d[\d.]*)\s?(ms|s|min|h|d)/g)].reduce((sum, [, count, unit]) => sum + count * UNITS[unit], 0));
 
 test("every released address exists", () => {
   const addresses = released("calls", "addresses.txt").split("\n");
@@ -27,9 +27,12 @@ for (const release of RELEASES) {
   test(`links of ${release} open paused at their position`, async (t) => {
     const links = released(release, "links.txt").split("\n").filter((row) => !row.startsWith("#")).filter((_, row) => row % 8 === 0);
     assert.ok(links.length >= 7);
-    for (const [hash] of links.map((row) => row.split("\t"))) {
+    for (const [hash, pin] of links.map((row) => row.split("\t"))) {
       const { page, close } = await open(t, { hash, lang: "en" });
-      assert.equal(await position(page), Number(/at=(\d+)/.exec(hash)[1]), hash);
+      const position = await page.getByTestId("scrubber").getAttribute("aria-valuetext");
+      // The page shows the last step up to the pinned time, and an idle follower fetches every 500 ms.
+      const early = millis(/(?:^|&)at=([^&]*)/.exec(pin)[1]) - millis(position.split(", ").at(-1));
+      assert.ok(early >= 0 && early <= 500, `${early} ms before ${hash}`);
       assert.ok(await page.getByTestId("notice").isHidden(), hash);
       if (hash.includes("before-cluster=")) {
         const [before, now] = await Promise.all(["before-heading", "heading"].map((id) => page.getByTestId(id).innerText()));

@@ -40,10 +40,10 @@ test("both columns can be watched, and watching the reference keeps the user's s
   await toSecond(page, 5);
   await shows(page, "now", /Broker 0 crash/i);
   await reader.toEnd(page);
-  assert.deepEqual([await text(page, "score-lost"), await text(page, "score-latency")], ["1", "20 ms"]);
+  assert.deepEqual([await text(page, "score-lost"), await text(page, "score-latency")], ["1", "25 ms"]);
   await click(page, "reference-crash-before-copy");
   await reader.toEnd(page);
-  assert.deepEqual([await text(page, "score-lost"), await text(page, "score-latency")], ["0", "40 ms"]);
+  assert.deepEqual([await text(page, "score-lost"), await text(page, "score-latency")], ["0", "45 ms"]);
   assert.equal(await text(page, "reference"), "3 / 2 / 1");
   await click(page, "reference-crash-before-copy");
   assert.equal(await text(page, "reference"), "3 / 2 / all");

@@ -32,6 +32,7 @@ impl Assessment {
     pub(super) fn describe_effect(&self, measure: Measure, lang: Lang) -> Option<String> {
         use Amount::{Bytes, Records};
         let subject = self.subject(measure, lang);
+        let (copies, repeats) = (self.effects.most_copies, self.effects.most_repeats);
         Some(match (measure, self.amount(measure)) {
             (Measure::Unprocessed, Records(0)) => words::none_skipped(lang),
             (Measure::Unprocessed, _) if let Some(group) = self.effects.skipping_group => {
@@ -40,11 +41,11 @@ impl Assessment {
             (Measure::Unprocessed, Records(1) | Bytes(_)) => words::one_skipped(lang, subject),
             (Measure::Unprocessed, _) => words::many_skipped(lang, subject),
             (Measure::Reprocessed, Records(0)) => words::none_repeated(lang),
-            (Measure::Reprocessed, Records(1) | Bytes(_)) if self.effects.repeats_often => {
-                words::one_repeated_often(lang, subject)
+            (Measure::Reprocessed, Records(1) | Bytes(_)) if repeats > 2 => {
+                words::one_repeated_often(lang, subject, repeats)
             }
-            (Measure::Reprocessed, _) if self.effects.repeats_often => {
-                words::many_repeated_often(lang, subject)
+            (Measure::Reprocessed, _) if repeats > 2 => {
+                words::many_repeated_often(lang, subject, repeats)
             }
             (Measure::Reprocessed, Records(1) | Bytes(_)) => words::one_repeated(lang, subject),
             (Measure::Reprocessed, _) => words::many_repeated(lang, subject),
@@ -52,6 +53,12 @@ impl Assessment {
             (Measure::DeadLettered, Records(1) | Bytes(_)) => words::one_dead_letter(lang, subject),
             (Measure::DeadLettered, _) => words::many_dead_letters(lang, subject),
             (Measure::Duplicated, Records(0)) => words::none_duplicated(lang),
+            (Measure::Duplicated, Records(1) | Bytes(_)) if copies > 2 => {
+                words::one_duplicated_often(lang, subject, copies)
+            }
+            (Measure::Duplicated, _) if copies > 2 => {
+                words::many_duplicated_often(lang, subject, copies)
+            }
             (Measure::Duplicated, Records(1) | Bytes(_)) => words::one_duplicated(lang, subject),
             (Measure::Duplicated, _) => words::many_duplicated(lang, subject),
             (Measure::AbortedProcessed, Records(0)) => words::no_aborted_processed(lang),

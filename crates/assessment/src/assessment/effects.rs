@@ -6,7 +6,7 @@ use highwater_engine::table::{SmallMap, SmallSet};
 use highwater_messages::record_label;
 use highwater_protocol::RecordId;
 use highwater_scenario::RunOutcome;
-use highwater_scenario::outcome::skipped_records;
+use highwater_scenario::outcome::{skipped_records, user_partitions};
 use serde::{Deserialize, Serialize};
 
 use super::Measure;
@@ -16,13 +16,13 @@ use super::name::{Name, Names, Reader};
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default, Serialize, Deserialize)]
 pub(super) struct Effects {
     /// The records and the bytes that some group has yet to process.
-    pub(super) backlog: (u32, u64),
+    pub(super) backlog: (u64, u64),
     /// Whether the `LAG` of some group can't be determined.
     pub(super) has_unknown_lag: bool,
     /// The records that wait at closed gates.
     pub(super) held: u32,
     /// The records and the bytes in dead letter queues.
-    pub(super) dead_letters: (u32, u64),
+    pub(super) dead_letters: (u64, u64),
     /// The events that one of their two topics will never get; `None` if no event was published.
     pub(super) one_sided: Option<u32>,
     /// The topic that lacks those events, if it is the same one for all.
@@ -30,11 +30,15 @@ pub(super) struct Effects {
     /// Whether every published event is in both of its topics or in neither.
     pub(super) has_published_all: bool,
     /// The records of aborted transactions that some group has processed.
-    pub(super) aborted: u32,
+    pub(super) aborted: u64,
     /// The group that has skipped records, if it is the only one of several.
     pub(super) skipping_group: Option<Reader>,
-    /// Whether some group has processed a record three times or more.
-    pub(super) repeats_often: bool,
+    /// The most copies that a log has of one record.
+    pub(super) most_copies: u32,
+    /// Whether a log has duplicates, and the application sends records again.
+    pub(super) is_resent: bool,
+    /// The most times that some group has processed one record.
+    pub(super) most_repeats: u32,
     skipped_names: Option<Names>,
     reprocessed_names: Option<Names>,
     dead_letter_names: Option<Names>,
@@ -45,6 +49,11 @@ impl Effects {
     pub(super) fn of(state: &Cluster, outcome: &RunOutcome) -> Effects {
         let held = state.publisher().held.iter().map(|write| write.count).sum();
         let mut effects = Effects { held, ..Effects::default() };
+        if outcome.duplicated > 0 {
+            effects.is_resent = state.config().producer_buffer.resend_time().is_some();
+            effects.most_copies =
+                user_partitions(state).map(|id| state.most_copies(id)).fold(0, Ord::max);
+        }
         effects.add_groups(state, outcome);
         if !state.publisher().deliveries.is_empty() {
             effects.add_published_events(state);
@@ -71,10 +80,13 @@ impl Effects {
         };
         let amount = |records: &SmallSet<RecordId>| {
             let bytes = records.iter().map(|record| ledger.retained_size(*record));
-            (records.iter().count() as u32, bytes.sum())
+            (records.iter().count() as u64, bytes.sum::<u64>())
         };
-        let dead_letters = state.groups().flat_map(|group| group.dead_letters()).copied().collect();
-        self.dead_letters = amount(&dead_letters);
+        let dead_letters: SmallSet<_> =
+            state.groups().flat_map(|group| group.dead_letters()).copied().collect();
+        // Only one of the records that a simulated one stands for has failed.
+        let failed = dead_letters.iter().map(|record| ledger.size_of_one(*record));
+        self.dead_letters = (amount(&dead_letters).0, failed.sum());
         self.backlog = backlog(state);
         self.has_unknown_lag = state.groups().any(|group| !group.has_known_lag());
         if ledger.has_transactions() {
@@ -82,10 +94,12 @@ impl Effects {
             self.aborted =
                 amount(&processed.filter(|record| ledger.is_aborted(*record)).collect()).0;
         }
-        self.repeats_often = outcome.reprocessed > 0
-            && state
+        if outcome.reprocessed > 0 {
+            let times = state
                 .groups()
-                .any(|group| group.results().events().any(|record| group.times_done(record) > 2));
+                .flat_map(|group| group.results().events().map(move |it| group.times_done(it)));
+            self.most_repeats = times.fold(0, Ord::max);
+        }
         // After a failover, a record has another name in the target.
         if outcome.has_failed_over() {
             return;
@@ -123,7 +137,7 @@ impl Effects {
     }
 }
 
-fn backlog(state: &Cluster) -> (u32, u64) {
+fn backlog(state: &Cluster) -> (u64, u64) {
     let mut sizes = SmallMap::new();
     for group in state.groups() {
         for record in group.committed_backlog() {
@@ -131,7 +145,7 @@ fn backlog(state: &Cluster) -> (u32, u64) {
             *size = group.bytes_left(record).max(*size);
         }
     }
-    (sizes.len() as u32, sizes.values().sum())
+    (sizes.len() as u64, sizes.values().sum())
 }
 
 fn only_skipping_group(state: &Cluster, skipped: &SmallSet<RecordId>) -> Option<Reader> {

@@ -143,12 +143,19 @@ measures! {
     /// the partitions.
     Keys = "keys", Context, Always, capacity::keys,
         |run| Keys.of(run.partitioning?.keys());
-    /// The time in which the application was blocked in `send()`, because `buffer.memory` was full or it had no metadata.
+    /// The time in which the application was blocked in `send()`, because `buffer.memory` was full or it had no metadata, or
+    /// in which it fell behind because it waited for each ack.
     Blocked = "blocked", ServiceHarm, IfAny, capacity::blocked,
         |run| Duration.of(run.outcome.blocked.map_or(0, |blocked| blocked.time));
     /// Writes that failed because `send()` was blocked for `max.block.ms`.
     SendTimeouts = "sendTimeouts", ServiceHarm, IfAny, capacity::send_timeouts,
         |run| Records.of(run.outcome.blocked.map_or(0, |blocked| blocked.timeouts));
+    /// With `source.waits`, the longest time for which a record stayed in the source after it was due.
+    SourceWait = "sourceWait", Cost, IfAny, capacity::source_wait,
+        |run| Duration.of(run.outcome.blocked.map_or(0, |blocked| blocked.source_wait));
+    /// Records that are due, and still in that source at the end.
+    InSource = "inSource", Context, IfAny, capacity::in_source,
+        |run| run.outcome.blocked.map(|blocked| Amount::in_unit(0, blocked.in_source, blocked.record_size).into());
     /// The time in which some partition had no running leader, from the crash on.
     WithoutLeader = "withoutLeader", Cost, Always, text(Label::OutcomeWithoutLeader),
         |run| Duration.of(run.outcome.without_leader);
@@ -268,7 +275,7 @@ measures! {
     /// The time in which some group was rebalancing, its first join included. Two runs are compared by the waits that it causes.
     Rebalancing = "rebalancing", ServiceHarm, Always, tradeoffs::rebalancing,
         |run| run.of_groups(Duration.of(run.outcome.rebalancing));
-    /// The time to acknowledge the first record. If writes were slow and never stopped, it is their median time. If only
+    /// The time to acknowledge the first record, or the median of the traffic's first second. If writes were slow and never stopped, it is their median time. If only
     /// some were slow, or waited longer than the outages lasted, it is the 99th percentile.
     AckTime = "ackTime", ServiceHarm, Never, words::ack_time,
         |run| Latency.of(run.ack_time()?);
@@ -341,7 +348,8 @@ impl Assessment {
                 let ordinary =
                     if measure == Measure::WithoutReads { self.short_transactions } else { 0 };
                 let time = number.saturating_sub(ordinary);
-                outages.waits_for.is_some() || time >= OUTAGE_MS && !self.is_one_election(time)
+                outages.waits_for.is_some()
+                    || outages.count > 0 && time >= OUTAGE_MS && !self.is_one_election(time)
             }
             (Measure::AckTime, _) => self.slow_ack().is_some(),
             (Measure::LongestWait, _) => {
@@ -403,7 +411,7 @@ impl Assessment {
     }
 
     /// An amount in the unit of the traffic, unless these records have no size.
-    fn sized(&self, records: u32, bytes: u64) -> Option<Value> {
+    fn sized(&self, records: u64, bytes: u64) -> Option<Value> {
         match self.outcome.bytes {
             Some(ByteOutcome { record_size: None, .. }) if records == 0 => Bytes.of(bytes),
             Some(outcome) => Some(outcome.amount(records, bytes).into()),

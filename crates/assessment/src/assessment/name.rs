@@ -44,8 +44,8 @@ impl Names {
         Some(Names(Name::new(&first), second.as_deref().map(Name::new)))
     }
 
-    pub(super) fn count(self) -> u32 {
-        1 + u32::from(self.1.is_some())
+    pub(super) fn count(self) -> u64 {
+        1 + u64::from(self.1.is_some())
     }
 
     pub(super) fn text(self, lang: Lang) -> String {

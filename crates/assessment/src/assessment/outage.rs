@@ -37,11 +37,11 @@ impl Outages {
         outage: fn(&Service) -> Option<OutageCause>,
         waits_for: Option<WaitsFor>,
     ) -> Outages {
-        let lengths = Vec::from_iter(outage_periods(periods, outage).iter().map(length));
+        let stops = outage_periods(periods, outage);
+        let lengths = Vec::from_iter(stops.iter().map(length));
         let total: Millis = lengths.iter().sum();
         let longest = lengths.iter().copied().max().unwrap_or(0);
-        // Short stalls can add up to an outage.
-        let least = if total < OUTAGE_MS { OUTAGE_MS } else { OUTAGE_MS.min(longest / 4) };
+        let least = if add_up(&stops) { OUTAGE_MS.min(longest / 4) } else { OUTAGE_MS };
         let is_main = |cause: &OutageCause| {
             total > 0 && 10 * time(periods, &|service| outage(service) == Some(*cause)) >= 9 * total
         };
@@ -63,6 +63,14 @@ impl Outages {
             waits_for,
         }
     }
+}
+
+/// Whether stops are long or frequent enough to be an outage. The changes of leaders in a rolling restart are not.
+fn add_up(stops: &[Range<Millis>]) -> bool {
+    stops.iter().enumerate().any(|(index, first)| {
+        let near = stops[index..].iter().take_while(|it| it.start < first.start + LONG_OUTAGE_MS);
+        near.map(length).sum::<Millis>() >= OUTAGE_MS
+    })
 }
 
 /// Each outage from its start to its end, whatever its causes.

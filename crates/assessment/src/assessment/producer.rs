@@ -75,11 +75,16 @@ impl Assessment {
                 let after = short_duration(lang, blocked.after.max(1_000));
                 match blocked.cause {
                     BlockedBy::NoMetadata => words::blocks_without_metadata(lang, after),
+                    BlockedBy::Ack => words::awaits_each_ack(lang),
                     BlockedBy::Outage if self.partitioning.is_some() => {
                         words::blocks_all(lang, after)
                     }
                     BlockedBy::Outage | BlockedBy::SlowReplica => words::blocks(lang, after),
                 }
+            }
+            (Measure::SourceWait, _) if self.number(measure) == 0 => words::none_in_source(lang),
+            (Measure::SourceWait, _) => {
+                words::waits_in_source(lang, short_duration(lang, self.number(measure)))
             }
             (Measure::NeverSent, _) if self.number(measure) == 0 => words::all_sent(lang),
             (Measure::Expired, _) if self.number(measure) == 0 => words::none_expired(lang),

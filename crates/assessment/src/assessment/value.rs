@@ -75,7 +75,7 @@ impl Value {
     pub(super) fn amount(self) -> Amount {
         match self.unit {
             Unit::Bytes => Amount::of(0, self.number),
-            _ => Amount::Records(self.number as u32),
+            _ => Amount::Records(self.number),
         }
     }
 

@@ -76,15 +76,15 @@ pub enum RecordsResult {
     Undecided,
     /// No record is lost, but this measure shows another harm.
     OtherHarm(Measure),
-    Lost(u32),
+    Lost(u64),
     /// So many records are lost, and not all of them were acknowledged.
-    SentLost(u32),
+    SentLost(u64),
     PartitionLost,
     LogLost,
     /// The whole log is lost, because the last leader was elected with an empty one.
     EmptyLastLeader,
     /// After a failover, the target lacks so many records that the source acknowledged, and has lost none of its own.
-    MissingInTarget(u32),
+    MissingInTarget(u64),
 }
 
 impl Assessment {

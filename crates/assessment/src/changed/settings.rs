@@ -113,7 +113,14 @@ fn differing(
             effective.acks().filter(|it| settings.client().is_some() && *it != Acks::All);
         effective.with_acks(settings.acks().or(of_client)).with_replica_lag_time_max(Some(lag))
     };
-    let (before, now) = (named(scenario_before, before), named(scenario, now));
+    // Another client or release brings its own timeouts, which need no name of their own.
+    let is_implied = |setting: Setting| {
+        setting.is_of_producer() && before.get(setting).or(now.get(setting)).is_none()
+    };
+    let (before, now) = (
+        named(scenario_before, before),
+        named(scenario, now).filter(|setting, _| !is_implied(setting)),
+    );
     let kafka = Some(now.kafka(scenario)).filter(|kafka| *kafka != before.kafka(scenario_before));
     // The names of two clusters include their numbers of brokers.
     let names_brokers = scenario_before.brokers().len() != scenario.brokers().len();

@@ -72,7 +72,8 @@ impl<'a> Past<'a> {
     /// Whether a reader gave the command at a position, not the script.
     pub(crate) fn is_by_reader(&self, index: usize) -> bool {
         self.timeline.user_actions().iter().any(|action| {
-            action.position == index && matches!(action.kind, UserActionKind::Command(_))
+            self.timeline.command_frame(action.position) == index
+                && matches!(action.kind, UserActionKind::Command(_))
         })
     }
 

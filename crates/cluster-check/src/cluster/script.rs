@@ -330,7 +330,7 @@ fn produce(name: &str, partition: PartitionId) -> Command {
         count: 1,
         partition,
         acks,
-        retries: 0,
+        retries: Some(0),
         at: None,
         transaction: None,
         key: None,

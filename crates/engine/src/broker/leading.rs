@@ -66,6 +66,9 @@ impl Broker {
             }
         }
         self.wake_fetches(partition, turn);
+        if turn.ledger.has_sizes() && !turn.config.counts_steps {
+            self.wake_fetches_without(partition, turn);
+        }
     }
 
     fn admit(&self, partition: PartitionId, acks: Acks, turn: &Turn<'_>) -> Result<(), ErrorCode> {
@@ -133,10 +136,15 @@ impl Broker {
             self.answer_fetch(follower, answers, turn);
         } else {
             turn.buffers.responses.release(answers);
-            let expires = turn.now + turn.config.timings.replica_fetch_wait_max;
+            // In a long run, the next `Timer::ParkedFetches` ends the wait.
+            let has_timer = !turn.config.saves_steps();
+            let wait = if has_timer { turn.config.timings.replica_fetch_wait_max } else { 0 };
+            let expires = turn.now + wait;
             self.parked.retain(|parked| parked.follower != follower);
             self.parked.push(ParkedFetch { follower, requests, expires });
-            self.remind(expires, BrokerTimer::ParkedExpiry(follower), turn);
+            if has_timer {
+                self.remind(expires, BrokerTimer::ParkedExpiry(follower), turn);
+            }
         }
     }
 

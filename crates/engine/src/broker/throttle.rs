@@ -36,7 +36,16 @@ impl Broker {
         let storage = &turn.hosts.storage;
         let is_in_sync =
             replica.leadership().is_some_and(|it| it.isr.maximal().contains(request.replica));
-        let tolerance = if is_in_sync { storage.tolerance(partition) } else { 0 };
+        // Without a speed limit, one response takes no longer than any message.
+        let is_fast = |id| {
+            turn.hosts.append_limit(id).is_none()
+                && !turn.hosts.is_throttled(id)
+                && !turn.config.counts_steps
+        };
+        let sizes = turn.config.broker_settings.fetch_sizes;
+        let response = sizes.window().min(sizes.response(1));
+        let response = if is_fast(self.id) && is_fast(request.replica) { response } else { 0 };
+        let tolerance = response + if is_in_sync { storage.tolerance(partition) } else { 0 };
         let bytes =
             tolerance.saturating_add_signed(storage.log(request.replica, partition).received);
         turn.ledger

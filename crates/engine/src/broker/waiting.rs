@@ -5,6 +5,7 @@
 
 use highwater_protocol::fetch::FetchReply;
 use highwater_protocol::group::position::{PositionCheck, validate_position};
+use highwater_protocol::lag::Millis;
 use highwater_protocol::leader::check_leader_epoch;
 use highwater_protocol::list_offsets::{ListOffset, OffsetSpec, RequestVersion};
 use highwater_protocol::read::{self, Isolation, ReaderKind};
@@ -198,13 +199,40 @@ impl Broker {
         }
     }
 
+    /// A follower adds a partition to its next fetch. Under a load, the writes between two simulated records would have
+    /// completed its present one.
+    pub(super) fn wake_fetches_without(&mut self, partition: PartitionId, turn: &mut Turn<'_>) {
+        let Some(state) = self.replica(partition).and_then(|it| it.leadership()) else { return };
+        let isr = state.isr.maximal();
+        while let Some(index) = self.parked.iter().position(|parked| {
+            let mut fetched = parked.requests.iter().map(|(id, _)| *id);
+            isr.contains(parked.follower)
+                && fetched.clone().all(|id| id != partition)
+                && fetched.any(|id| turn.hosts.storage.growth(self.id, id) > 0)
+        }) {
+            let answers = self.reread(&self.parked[index], turn);
+            self.unpark(index, answers, turn);
+        }
+    }
+
     /// A follower's fetch has waited long enough: it is answered with what there is.
-    pub(super) fn expire_parked(&mut self, follower: BrokerId, turn: &mut Turn<'_>) {
+    pub(crate) fn expire_parked(&mut self, follower: BrokerId, turn: &mut Turn<'_>) {
         let is_due = |it: &ParkedFetch| it.follower == follower && it.expires <= turn.now;
         if let Some(index) = self.parked.iter().position(is_due) {
             self.counters.expired_fetches += 1;
             let answers = self.reread(&self.parked[index], turn);
             self.unpark(index, answers, turn);
+        }
+    }
+
+    /// Keeps a follower's fetch waiting, as if it had expired and been sent again.
+    pub(crate) fn note_repeated_fetch(&mut self, follower: BrokerId, now: Millis) {
+        self.counters.expired_fetches += 1;
+        let parked = self.parked.iter().filter(|parked| parked.follower == follower);
+        for (partition, request) in parked.flat_map(|parked| &parked.requests) {
+            if let Some(times) = self.fetch_times.get_mut(&(*partition, follower)) {
+                times.note_fetch(request.offset, request.offset, now);
+            }
         }
     }
 

@@ -5,7 +5,6 @@ use highwater_protocol::lag::Millis;
 use highwater_protocol::{BrokerId, PartitionId};
 
 use super::producer::Producer;
-use super::timeouts::delivery_timeout;
 use crate::effects::ClientTimer;
 use crate::event::Fact;
 use crate::ledger::{BatchId, RECORDS_MAX};
@@ -30,8 +29,10 @@ impl Producer {
             if let Some(slowdown) =
                 traffic.slowdowns().find(|slowdown| slowdown.partition == partition)
             {
-                let Slowdown { broker, rate, offered, is_leader, .. } = slowdown;
-                turn.fact(if is_leader {
+                let Slowdown { broker, rate, offered, is_leader, is_of_producers, .. } = slowdown;
+                turn.fact(if is_of_producers {
+                    Fact::ProducersLimited { partition, rate, offered }
+                } else if is_leader {
                     Fact::LeaderSaturated { partition, broker, rate, offered }
                 } else {
                     Fact::ProducersSlowed { partition, broker, rate, offered }
@@ -52,7 +53,7 @@ impl Producer {
         let buffer = traffic.buffers.get_mut(&partition);
         let Some(buffer) = buffer.filter(|buffer| buffer.next_at == Some(turn.now)) else { return };
         let client = traffic.open_batches.get(&partition).and_then(|batch| batch.client);
-        if let Some(timeout) = delivery_timeout(client, turn) {
+        if let Some(timeout) = turn.config.delivery_timeout(client) {
             buffer.expire(timeout, turn.now, &mut traffic.shortfall);
         }
         let [offered, allowed] =

@@ -56,7 +56,7 @@ impl Producer {
     /// Fails a batch if it has reached its deadline.
     pub(super) fn expire(&mut self, batch: BatchId, turn: &mut Turn<'_>) {
         if self.pending.get(&batch).is_none_or(|pending| turn.now < pending.deadline) {
-            return;
+            return self.expire_in_parts(batch, turn);
         }
         let was_blocked = self.is_blocked(batch);
         if was_blocked {

@@ -18,6 +18,13 @@ impl Producer {
         Producer { metadata, client, ..Producer::default() }
     }
 
+    /// The library whose defaults it has, if one is named.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn client(&self) -> Option<ClientLibrary> {
+        self.client
+    }
+
     /// Whether its process is running.
     #[must_use]
     pub fn is_up(&self) -> bool {
@@ -26,6 +33,7 @@ impl Producer {
 
     pub(crate) fn set_max_in_flight(&mut self, value: u8, turn: &mut Turn<'_>) {
         self.accumulator.max_in_flight = value.into();
+        self.traffic.sources.values_mut().for_each(|it| it.pipeline.max_in_flight = value.into());
         turn.fact(Fact::MaxInFlightSet { value });
         self.drain(turn);
     }

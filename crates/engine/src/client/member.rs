@@ -135,6 +135,8 @@ pub struct GroupConsumer {
     commit_deadline: Option<Millis>,
     /// Whether the coordinator can't write its commits. Retries are not simulated until one can succeed.
     is_rejected: bool,
+    /// The frozen coordinator that it waits for, and when it gives that up.
+    silent_coordinator: Option<(BrokerId, Millis)>,
     polled: Millis,
     /// The time since then that the nodes' clock does not show.
     skipped_since_poll: Millis,
@@ -174,6 +176,7 @@ impl GroupConsumer {
             closing: None,
             commit_deadline: None,
             is_rejected: false,
+            silent_coordinator: None,
             polled: 0,
             skipped_since_poll: 0,
             commits: Vec::new(),
@@ -196,7 +199,7 @@ impl GroupConsumer {
         self.last_assignment = (partitions.iter().map(|(id, _)| *id).collect(), generation);
         for (id, at) in partitions {
             let position = Some(*at);
-            let committed = position.filter(|_| self.config.commit != CommitTime::Auto);
+            let committed = position.filter(|_| self.config.commit() != CommitTime::Auto);
             let is_unstored = committed.is_some();
             self.reading.insert(
                 *id,
@@ -214,7 +217,7 @@ impl GroupConsumer {
     pub(crate) fn slow_down(&mut self, extra: Millis, turn: &mut Turn<'_>) {
         let workers = self.workers();
         for task in &mut self.work {
-            let [former, new] = [self.slow, extra].map(|slow| task.time(slow, workers));
+            let [former, new] = [self.slow, extra].map(|slow| task.time(1_000 * slow, workers));
             task.done_at = task.done_at.map(|at| turn.now.max((at + new).saturating_sub(former)));
         }
         self.slow = extra;
@@ -296,7 +299,7 @@ impl GroupConsumer {
         if self.drains(turn.now) {
             return false;
         }
-        match group.commit {
+        match group.commit() {
             CommitTime::Before => self.commit_sync(turn),
             _ if self.is_processing() => {}
             CommitTime::After => self.commit_sync(turn),
@@ -311,13 +314,13 @@ impl GroupConsumer {
             self.join_again(group, turn);
         }
         let commits_first =
-            group.commit == CommitTime::Auto || self.application.has(Safeguard::DrainOnRevoke);
+            group.commit() == CommitTime::Auto || self.application.has(Safeguard::DrainOnRevoke);
         let is_revoking = self.must_join && commits_first;
         self.watch_queue(turn);
         let got = !is_revoking && !self.is_backlogged && self.take_records(group, turn);
         if got {
             self.commit_deadline = None;
-            if group.commit == CommitTime::Before {
+            if group.commit() == CommitTime::Before {
                 self.commit_sync(turn);
             }
         }
@@ -333,7 +336,7 @@ impl GroupConsumer {
         let most = group.queue.map_or(self.poll_limit, |most| most.min(POLL_RECORDS_MAX));
         let mut left = self.poll_limit as usize;
         // Without a time for each record, nothing depends on how many records a simulated one stands for.
-        let counts_sizes = self.time_per_record() > 0;
+        let counts_sizes = self.micros_per_record() > 0;
         let (subscriber, mut got) = (Subscriber::Group(self.group), false);
         for (&partition, reading) in
             self.reading.iter_mut().filter(|(_, reading)| !reading.is_paused)
@@ -368,9 +371,7 @@ impl GroupConsumer {
             Message::ProduceAnswer { batch, result, append, .. } => {
                 self.on_commit(batch, result, append, turn);
             }
-            Message::Metadata(image) => {
-                self.metadata.on_answer(&image, turn);
-            }
+            Message::Metadata(image) => self.on_metadata(&image, turn),
             _ => {}
         }
         self.go_on(turn);
@@ -399,6 +400,11 @@ impl GroupConsumer {
         match timer {
             ClientTimer::BrokerGone(broker) => self.metadata.disconnected(broker, &|_| 1, turn),
             ClientTimer::RefreshMetadata => self.metadata.ask(&|_| 1, turn),
+            ClientTimer::MetadataMaxAge => {
+                let fetches =
+                    |broker| self.reading.values().filter(|it| it.waits_for == broker).count();
+                self.metadata.refresh(&fetches, turn);
+            }
             _ => {}
         }
         self.go_on(turn);

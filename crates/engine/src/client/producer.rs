@@ -10,6 +10,7 @@ use highwater_protocol::transactions::aborted_at;
 use highwater_protocol::{BrokerId, ErrorCode, PartitionId, RecordId, sender};
 
 use super::accumulator::{Accumulator, ProducerInstance};
+use super::application::await_result;
 use super::errors::RecentErrors;
 use super::metadata::ClientMetadata;
 use super::numbering::Numbering;
@@ -46,6 +47,8 @@ pub struct PendingProduce {
     pub deadline: Millis,
     /// Whether an earlier attempt may have been appended.
     pub may_exist: bool,
+    /// The times between which its writes were sent, if it stands for several of Kafka's batches.
+    pub(super) period: Option<(Millis, Millis)>,
 }
 
 impl PendingProduce {
@@ -64,6 +67,7 @@ impl PendingProduce {
             hindered_by: None,
             deadline: deadline.unwrap_or(Millis::MAX),
             may_exist: false,
+            period: None,
         }
     }
 }
@@ -112,15 +116,21 @@ impl Producer {
     }
 
     /// Whether a command would combine `enable.idempotence=true` with settings that Kafka's clients reject.
-    pub(crate) fn conflicts_with_idempotence(&self, command: &Command) -> bool {
+    pub(crate) fn conflicts_with_idempotence(
+        &self,
+        command: &Command,
+        config: &ClusterConfig,
+    ) -> bool {
         let (acks, retries) = match command {
             Command::SetIdempotence(Idempotence::On) => {
                 let mut plans = self.traffic.running_sources().map(|source| source.plan);
                 return plans
                     .any(|plan| !sender::allows_idempotence(plan.traffic.acks, plan.retries));
             }
-            // Its `retries` is 0 unless it is given, which is not a producer's setting.
-            Command::Produce(write) => (write.acks, None),
+            // A generation's `produce` is idempotent without retries too.
+            Command::Produce(write) => {
+                (write.acks, write.retries.filter(|_| config.has_default_clients()))
+            }
             _ if let Some(plan) = command.traffic_plan() => (plan.traffic.acks, plan.retries),
             _ => return false,
         };
@@ -139,9 +149,7 @@ impl Producer {
         }
         let transaction =
             write.transaction.as_ref().map(|name| turn.ledger.transactions.find_or_begin(name));
-        let by_default = self.client.is_some_and(|client| client.defaults().is_idempotent)
-            && write.retries > 0
-            && sender::is_idempotent_by_default(write.acks, turn.kafka());
+        let (retries, by_default) = turn.config.retries_and_idempotence(write, self.client);
         let is_idempotent = transaction.is_some()
             || self.numbering.setting().unwrap_or(by_default) && write.acks == Acks::All;
         let instance = ProducerInstance {
@@ -160,7 +168,7 @@ impl Producer {
         self.accumulator.queues[queue].queued.push_back(id);
         let timeout = self.block_for_metadata(id, turn).or(instance.delivery_timeout(turn));
         let deadline = timeout.map(|timeout| turn.now + timeout);
-        self.pending.insert(id, PendingProduce::new(write.retries, write.at, turn.now, deadline));
+        self.pending.insert(id, PendingProduce::new(retries, write.at, turn.now, deadline));
         if let Some(transaction) = transaction
             && let Err(error) = join_transaction(id, transaction, turn)
         {
@@ -173,6 +181,7 @@ impl Producer {
         if let Some(deadline) = deadline {
             turn.remind(deadline, ClientTimer::DeliveryTimeout(id));
         }
+        await_result(id, turn.now, turn);
     }
 
     /// Whether it waits for the response to an attempt of a batch.
@@ -290,12 +299,16 @@ impl Producer {
                 self.unanswered((batch, attempt), ErrorCode::NetworkException, turn);
             }
             ClientTimer::DeliveryTimeout(batch) => self.expire(batch, turn),
+            ClientTimer::Resend(batch) => self.resend(batch, turn),
+            ClientTimer::Linger => {}
             // The transaction coordinator handles it.
             ClientTimer::TransactionTimeout(_) => {}
             ClientTimer::BrokerGone(broker) => self.disconnected(broker, turn),
             ClientTimer::RefreshMetadata => self.metadata.ask(&waits(&self.pending), turn),
             ClientTimer::Again => self.pump(turn),
-            ClientTimer::MetadataTooOld => self.refresh_metadata(turn),
+            ClientTimer::MetadataTooOld | ClientTimer::MetadataMaxAge => {
+                self.refresh_metadata(turn)
+            }
             ClientTimer::Traffic(partition) => self.write_next(partition, turn),
             ClientTimer::SendBuffer(partition) => self.send_from_buffer(partition, turn),
         }

@@ -185,6 +185,9 @@ impl ConsumerClient {
         for (partition, known) in news.into_iter().filter(|(id, _)| read == Some(*id)) {
             let KnownLeader { leader, epoch } = known;
             turn.fact(Fact::LeaderLearned { client, partition, leader, epoch });
+            if let Some(consumer) = self.consumer.as_mut().filter(|_| self.preferred.is_none()) {
+                turn.leave_isolated_broker(&mut consumer.waits_for);
+            }
         }
         self.ask_again(turn);
     }
@@ -276,6 +279,7 @@ impl ConsumerClient {
             {
                 self.ask(turn)
             }
+            ClientTimer::MetadataMaxAge => self.refresh_metadata(turn),
             ClientTimer::Again => self.ask_again(turn),
             ClientTimer::RequestTimeout { .. }
             | ClientTimer::Disconnected { .. }
@@ -283,6 +287,8 @@ impl ConsumerClient {
             | ClientTimer::TransactionTimeout(_)
             | ClientTimer::Traffic(_)
             | ClientTimer::SendBuffer(_)
+            | ClientTimer::Linger
+            | ClientTimer::Resend(_)
             | ClientTimer::MetadataTooOld => {}
         }
     }

@@ -136,9 +136,12 @@ impl Producer {
                 queue.bump_epoch(turn.ledger);
             }
         }
-        let entry = turn.ledger.batch_mut(batch);
         let is_expired = pending.deadline <= turn.now;
         let may_exist = pending.may_exist || pending.to.is_some();
+        if may_exist && is_expired && pending.period.is_some() {
+            self.fail_unsent_part(batch, turn);
+        }
+        let entry = turn.ledger.batch_mut(batch);
         let cause = WriteError::new(error, may_exist, self.is_java());
         self.errors.of(entry.partition).failed =
             Some(if is_expired { FinalError::Expired } else { FinalError::Error(cause) });

@@ -1,5 +1,7 @@
 //! Sends queued batches once their leader is reachable, their backoff is over and their turn has come.
 
+use highwater_protocol::batching::OPEN_AFTER_KILL;
+use highwater_protocol::buffer::SendMode;
 use highwater_protocol::produce::Acks;
 use highwater_protocol::sorting::SharedSort;
 use highwater_protocol::{BrokerId, ErrorCode};
@@ -39,6 +41,9 @@ impl Producer {
                 self.drain_queue(index, turn);
             }
         }
+        if turn.config.producer_buffer.mode != SendMode::Async {
+            self.write_after_ack(turn);
+        }
         if self.traffic.buffered() > 0 {
             self.send_buffered(turn);
         }
@@ -76,6 +81,10 @@ impl Producer {
             .then(|| self.accumulator.request_for(queue, to, turn.now))
             .flatten()
             .filter(|_| !turn.ledger.has_sizes() || self.reserve_leader(to, batch, turn));
+        let partition = self.accumulator.queues[queue].partition;
+        if request.is_some() && turn.hosts.storage.admitting_leaders.get(&partition) == Some(&to) {
+            self.expire_oldest(batch, turn);
+        }
         let state = &mut self.accumulator.queues[queue];
         let (Some(request), Some(pending)) = (request, self.pending.get_mut(&batch)) else {
             state.is_blocked = true;
@@ -120,7 +129,7 @@ impl Producer {
             Some(_) => turn.reaches(to),
             None => self.metadata.can_reach(to, turn),
         };
-        if can_reach || self.writes_into_the_void(to, turn) {
+        if can_reach || self.writes_into_the_void(to, turn) || misses_kill(batch, to, turn) {
             return Ok(to);
         }
         let again = self.metadata.reconnects_at(to);
@@ -146,4 +155,14 @@ impl Producer {
         }
         self.refresh_metadata(turn);
     }
+}
+
+/// Whether a batch of traffic with `acks=0` is sent before the connection to a killed broker closes. A script's write that
+/// follows a kill is meant to come after that.
+fn misses_kill(batch: BatchId, to: BrokerId, turn: &Turn<'_>) -> bool {
+    let (batch, open) =
+        (turn.ledger.batch(batch), turn.config.timings.network_delay + OPEN_AFTER_KILL);
+    batch.acks == Acks::None
+        && batch.is_traffic()
+        && turn.network.killed_at.get(&to).is_some_and(|at| turn.now <= at + open)
 }

@@ -12,17 +12,18 @@ use crate::turn::Turn;
 
 impl ProducerInstance {
     pub(super) fn request_timeout(&self, config: &ClusterConfig) -> Millis {
-        let Some(client) = self.client else { return config.timings.request_timeout };
-        config.producer_timeouts.request.unwrap_or(client.defaults().request_timeout)
+        config.request_timeout(self.client)
     }
 
     /// `None` if only the number of retries is limited.
     pub(super) fn delivery_timeout(&self, turn: &Turn<'_>) -> Option<Millis> {
-        delivery_timeout(self.client, turn)
+        turn.config.delivery_timeout(self.client)
     }
 
     pub(super) fn backoff(&self, failures: u32, turn: &Turn<'_>) -> Millis {
-        let Some(defaults) = self.client.map(|client| client.defaults()) else {
+        let is_release = turn.kafka().release().is_some();
+        let library = self.client.filter(|client| !(is_release && *client == ClientLibrary::Java));
+        let Some(defaults) = library.map(|client| client.defaults()) else {
             return client_backoff(turn.config.timings.retry_backoff, failures, turn.kafka());
         };
         let backoff = turn.config.producer_timeouts.backoff.unwrap_or(defaults.backoff);
@@ -35,27 +36,13 @@ impl ProducerInstance {
     }
 }
 
-pub(super) fn delivery_timeout(client: Option<ClientLibrary>, turn: &Turn<'_>) -> Option<Millis> {
-    delivery_timeout_in(client, turn.config)
-}
-
-fn delivery_timeout_in(client: Option<ClientLibrary>, config: &ClusterConfig) -> Option<Millis> {
-    let Some(client) = client else { return Some(config.timings.delivery_timeout) };
-    config.producer_timeouts.delivery.or(client.defaults().delivery_timeout)
-}
-
 impl Cluster {
-    /// The delivery timeout of traffic from a library.
-    pub(crate) fn delivery_timeout_for(&self, client: Option<ClientLibrary>) -> Option<Millis> {
-        delivery_timeout_in(client, &self.config)
-    }
-
     /// The delivery timeout of a batch that the producer holds.
     pub(crate) fn delivery_timeout_of(&self, batch: BatchId) -> Option<Millis> {
         let mut queues = self.producer.accumulator.queues.iter();
         let queue =
             queues.find(|queue| queue.queued.contains(&batch) || queue.sent(batch).is_some())?;
-        delivery_timeout_in(queue.instance.client, &self.config)
+        self.config.delivery_timeout(queue.instance.client)
     }
 
     /// The request timeout of a batch that is in flight.

@@ -1,18 +1,19 @@
 //! Writes steady traffic. Records collect in a batch while nothing can be sent, and batches are retried until
 //! `delivery.timeout.ms` or their limit of retries.
 
-use highwater_protocol::client_library::ClientLibrary;
+use highwater_protocol::bandwidth::{bytes_in, time_for};
 use highwater_protocol::group::METADATA_MAX_AGE;
-use highwater_protocol::keyless::{Partitioner, scaled};
+use highwater_protocol::keyless::scaled;
 use highwater_protocol::lag::Millis;
-use highwater_protocol::{PartitionId, sender};
+use highwater_protocol::{BrokerId, PartitionId, sender};
 
 use super::accumulator::ProducerInstance;
+use super::application::await_result;
 use super::producer::{PendingProduce, Producer};
 use crate::effects::ClientTimer;
 use crate::event::Fact;
 use crate::ledger::{BATCH_RECORDS_MAX, RECORDS_MAX};
-use crate::traffic::{NAME_PREFIX, OpenBatch, Producers, RECORD_SIZE, Source, TrafficPlan};
+use crate::traffic::{BlockCause, NAME_PREFIX, OpenBatch, Part, Source, TrafficPlan, Write};
 use crate::turn::Turn;
 
 /// The most records with sizes in a batch. A backlog then reaches the leader in parts, as `batch.size` makes it.
@@ -26,9 +27,8 @@ impl Producer {
         // The producer does not know a topic that was just created.
         let slots = turn.config.partition(first).map_or(1, |(topic, _)| topic.assignments.len());
         let partitions = if known == 0 { slots as u32 } else { known };
-        let has_sizes = plan.needs_sizes() || turn.config.capacity.sizes_all_traffic;
-        let partitioner = Partitioner::of(turn.kafka());
-        let mut source = Source::new(plan, partitions, has_sizes, partitioner, turn.now);
+        let max_in_flight = self.accumulator.max_in_flight;
+        let mut source = Source::new(plan, partitions, max_in_flight, turn.config, turn.now);
         source.client = self.client;
         source.set_known(known);
         let traffic = &mut self.traffic;
@@ -44,7 +44,7 @@ impl Producer {
         }
         traffic.sources.insert(first, source);
         turn.ledger.note_traffic(plan);
-        self.configure_batch(first, first);
+        self.configure_batch(first, first, 0);
     }
 
     /// Writes the first record of the traffic that has just been started.
@@ -70,15 +70,84 @@ impl Producer {
             traffic.is_full = true;
             return self.stop_traffic();
         }
-        let (write, next, has_sizes) = (source.write(), source.next_at(), source.has_sizes);
+        let write = if source.pipeline.awaits_ack && !source.has_sizes {
+            source.postpone();
+            None
+        } else {
+            Some(source.write())
+        };
+        let next = source.next_at();
         turn.remind(next, ClientTimer::Traffic(first));
+        match write {
+            Some(write) => self.accept(first, &write, next - turn.now, turn),
+            None => self.wait_for_ack(first, next - turn.now, turn),
+        }
+        if self.lacks_metadata() {
+            self.refresh_metadata(turn);
+        }
+        if next / METADATA_MAX_AGE != turn.now / METADATA_MAX_AGE {
+            turn.remind(next, ClientTimer::MetadataTooOld);
+        }
+    }
+
+    /// The applications write a record out of turn to the partitions that are chosen by their ids and known leaders.
+    /// Returns whether any of those records has bytes.
+    pub(crate) fn write_part(
+        &mut self,
+        is_chosen: &dyn Fn(PartitionId, Option<BrokerId>) -> bool,
+        part: Part,
+        turn: &mut Turn<'_>,
+    ) -> bool {
+        let sources = self.traffic.running_sources().filter(|source| source.joins_records());
+        let mut targets = Vec::from_iter(sources.flat_map(|source| {
+            source.partitions().map(|partition| (source.plan.traffic.partition, partition))
+        }));
+        targets.retain(|(_, partition)| {
+            is_chosen(*partition, self.metadata.leader(*partition).and_then(|it| it.leader))
+        });
+        if turn.ledger.written_count() + self.traffic.buffered() + 2 * targets.len() as u32
+            >= RECORDS_MAX
+        {
+            return false;
+        }
+        let mut has_written = false;
+        for (first, partition) in targets {
+            let Some(source) = self.traffic.sources.get_mut(&first) else { continue };
+            let write = source.write_part(partition, part, turn.now);
+            if write.offered == 0 {
+                continue;
+            }
+            has_written = true;
+            self.accept(first, &write, 0, turn);
+            // Slowed producers send at the rate that their partition takes.
+            let slowed = self.traffic.buffers.get_mut(&partition).and_then(|buffer| {
+                buffer.take(bytes_in(buffer.rates.sent, part.time_with(buffer.acks)), turn.now)
+            });
+            if let Some((size, written_at)) = slowed {
+                self.buffer_record(partition, Some(size), written_at, turn);
+            }
+        }
+        if has_written {
+            self.drain(turn);
+        }
+        has_written
+    }
+
+    /// Takes what fits of a write into the buffer, and counts the rest. The application's next write is due after `time`.
+    fn accept(&mut self, first: PartitionId, write: &Write, time: Millis, turn: &mut Turn<'_>) {
+        let traffic = &mut self.traffic;
+        let Some(source) = traffic.sources.get_mut(&first) else { return };
         if write.accepted > 0 {
             source.blocking.end_call();
         }
-        if source.is_blocked() {
+        // A record of a long round can have writes that were refused under an earlier plan.
+        if source.is_blocked() || write.accepted < write.offered {
             let (refused, shortfall) = (write.offered - write.accepted, &mut traffic.shortfall);
-            let time = scaled(next - turn.now, source.refused_permille(), 1_000);
-            let max_block = turn.config.producer_buffer.max_block();
+            let time = scaled(time, source.refused_permille(), 1_000);
+            let max_block = match source.blocking.buffer.blocked_by {
+                Some(BlockCause::Ack) => Millis::MAX,
+                _ => turn.config.producer_buffer.max_block(),
+            };
             if max_block > 0 {
                 shortfall.count_blocked(turn.now, time);
             }
@@ -87,26 +156,39 @@ impl Producer {
             }
         }
         if write.accepted > 0 {
-            self.configure_batch(write.partition, first);
-            self.write_record(write.partition, has_sizes.then_some(write.accepted), turn);
-        } else if self.lacks_metadata() {
-            self.refresh_metadata(turn);
-        }
-        if next / METADATA_MAX_AGE != turn.now / METADATA_MAX_AGE {
-            turn.remind(next, ClientTimer::MetadataTooOld);
+            let size = source.has_sizes.then_some(write.accepted);
+            self.configure_batch(write.partition, first, write.wait);
+            self.write_record(write.partition, size, turn);
+            if size.is_none() {
+                self.catch_up(first, turn);
+            }
         }
     }
 
     /// Gives a partition's open batch the settings of an application's traffic, unless it has traffic of its own.
-    fn configure_batch(&mut self, partition: PartitionId, first: PartitionId) {
+    pub(super) fn configure_batch(
+        &mut self,
+        partition: PartitionId,
+        first: PartitionId,
+        wait: Millis,
+    ) {
         let traffic = &mut self.traffic;
         let own = traffic.sources.get(&partition).filter(|source| source.is_running);
-        let Some(&Source { plan, client, .. }) = own.or(traffic.sources.get(&first)) else {
+        let Some(&Source { plan, client, pipeline, .. }) = own.or(traffic.sources.get(&first))
+        else {
             return;
         };
-        let (acks, retries, record_bytes) = (plan.traffic.acks, plan.retries, plan.record_bytes());
-        let empty =
-            OpenBatch { acks, client, retries, record_bytes, count: 0, bytes: 0, written: (0, 0) };
+        let (acks, retries) = (plan.traffic.acks, plan.retries);
+        let empty = OpenBatch {
+            acks,
+            client,
+            retries,
+            pipeline,
+            wait,
+            count: 0,
+            bytes: 0,
+            written: (0, 0),
+        };
         let batch = traffic.open_batches.get_or_insert_with(partition, || empty.clone());
         *batch =
             OpenBatch { count: batch.count, bytes: batch.bytes, written: batch.written, ..empty };
@@ -119,20 +201,35 @@ impl Producer {
         written_at: Millis,
         turn: &mut Turn<'_>,
     ) {
-        let has_avoided_partition = self.traffic.has_avoided_partition();
+        // A batch's bytes are spread evenly over its time, so it ends where the application was blocked.
+        let last = self
+            .traffic
+            .open_batches
+            .get(&partition)
+            .filter(|it| it.bytes > 0 && !turn.config.counts_steps);
+        let has_gap = last.is_some_and(|batch| {
+            let load = self.traffic.offered_loads().find(|load| load.partition == partition);
+            load.is_some_and(|load| batch.written.1 + 2 * load.interval < written_at)
+        });
+        if has_gap {
+            self.close_batch(partition, turn);
+        }
         let Some(batch) = self.traffic.open_batches.get_mut(&partition) else { return };
         let first = if batch.count == 0 { written_at } else { batch.written.0 };
         batch.written = (first, written_at.max(first));
         batch.count += 1;
         batch.bytes += size.unwrap_or(0);
+        // A batch expires as a whole, so it must not hold more than `batch.size`.
         let most = match size {
             Some(_) => SIZED_BATCH_MAX,
-            // A partition that is avoided fills a batch slowly, and all of its records expire with the first.
-            None if has_avoided_partition => Producers::BATCH_SIZE / RECORD_SIZE,
-            None => BATCH_RECORDS_MAX,
+            None if turn.config.counts_steps => BATCH_RECORDS_MAX,
+            None => batch.pipeline.batch_records().min(BATCH_RECORDS_MAX.into()) as u32,
         };
-        if batch.count >= most {
+        // An application that waits for each ack never fills its batch.
+        if batch.count >= most && !batch.pipeline.awaits_ack {
             self.close_batch(partition, turn);
+        } else if batch.count == 1 && batch.ready_at() > turn.now {
+            turn.remind(batch.ready_at(), ClientTimer::Linger);
         }
     }
 
@@ -148,20 +245,30 @@ impl Producer {
             .ledger
             .has_sizes()
             .then(|| traffic.loads().find(|load| load.partition == partition));
-        let interval = load.flatten().map_or(1_000, |load| load.interval);
         let open = traffic.open_batches.get_mut(&partition)?;
         let (count, acks) = (std::mem::take(&mut open.count), open.acks);
         let more = if count > 1 { "+" } else { "" };
         let name = format!("{NAME_PREFIX}{}{more}", traffic.earlier + traffic.records + 1);
         let batch = turn.ledger.open(name.into(), count, partition, acks);
+        let mut period = None;
         if let bytes @ 1.. = std::mem::take(&mut open.bytes) {
             let (first, now) = (turn.ledger.batch(batch).first, turn.run_time());
+            // A part before a fault stands for less than a round.
+            let interval = load.flatten().map_or(1_000, |load| {
+                let time = time_for(bytes / u64::from(count), load.rate);
+                load.interval.min(time.unwrap_or(Millis::MAX))
+            });
             turn.ledger.sizes.push(first, count, bytes, now..now);
-            turn.ledger.sizes.note_load(first, interval, open.record_bytes);
+            turn.ledger.sizes.note_load(first, interval, open.pipeline.record_bytes, open.wait);
+            // Slowed producers expire their writes in the buffer.
+            let is_divisible = bytes > open.pipeline.record_bytes
+                && !traffic.buffers.contains_key(&partition)
+                && !turn.config.counts_steps;
+            period =
+                is_divisible.then(|| (open.written.0.saturating_sub(interval), open.written.1));
         }
         turn.ledger.send_times.insert(batch, open.written);
-        let (client, defaults) =
-            (open.client, open.client.unwrap_or(ClientLibrary::Java).defaults());
+        let (client, defaults) = (open.client, turn.config.producer_defaults(open.client));
         let retries = open.retries.or(defaults.retries).unwrap_or(u32::MAX);
         let is_idempotent =
             self.numbering.setting().unwrap_or(defaults.is_idempotent && retries > 0)
@@ -178,18 +285,26 @@ impl Producer {
         traffic.batches += 1;
         traffic.records += count;
         self.accumulator.queues[queue].queued.push_back(batch);
-        let deadline =
-            instance.delivery_timeout(turn).map(|timeout| turn.now.max(open.written.0 + timeout));
-        self.pending.insert(batch, PendingProduce::new(retries, None, turn.now, deadline));
-        if let Some(deadline) = deadline {
-            turn.remind(deadline, ClientTimer::DeliveryTimeout(batch));
+        let ((first, last), timeout) = (open.written, instance.delivery_timeout(turn));
+        let expiry = |written: Millis| timeout.map(|timeout| turn.now.max(written + timeout));
+        let (first_expiry, deadline) =
+            (expiry(first), expiry(if period.is_some() { last } else { first }));
+        let pending =
+            PendingProduce { period, ..PendingProduce::new(retries, None, turn.now, deadline) };
+        self.pending.insert(batch, pending);
+        if let Some(at) = first_expiry {
+            turn.remind(at, ClientTimer::DeliveryTimeout(batch));
         }
+        await_result(batch, first, turn);
         Some(queue)
     }
 
-    /// Sends the buffered records of each partition that has room for another batch.
+    /// Sends the buffered records that have lingered, of each partition that has room for another batch.
     pub(super) fn send_buffered(&mut self, turn: &mut Turn<'_>) {
         for partition in self.traffic.buffering() {
+            if turn.now < self.traffic.open_batches[&partition].ready_at() {
+                continue;
+            }
             let max_in_flight = self.accumulator.max_in_flight;
             let queues = self.accumulator.queues.iter();
             let has_room = queues

@@ -10,7 +10,7 @@ use highwater_protocol::sorting::InsertAll;
 use highwater_protocol::{BrokerId, PartitionId};
 
 use super::Cluster;
-use crate::capacity::{Transfer, WriteLimits};
+use crate::capacity::{Limit, Transfer, WriteLimits};
 use crate::send_buffer::{BufferRates, SendBuffer};
 use crate::table::SmallMap;
 use crate::traffic::Load;
@@ -43,6 +43,24 @@ impl Cluster {
         self.hosts.storage.assumes_large_buffers
     }
 
+    /// Whether the traffic is more than some broker can receive, store or send to its followers.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn lacks_capacity(&self) -> bool {
+        self.append_limits().any(|(broker, limit)| {
+            let (mut received, mut sent) = (0, 0);
+            for load in self.traffic().offered_loads() {
+                let Some(state) = self.registration(load.partition) else { continue };
+                received += load.rate * u64::from(state.replicas.contains(&broker));
+                if state.leader == Some(broker) {
+                    sent += load.rate * (state.replicas.len() as u64 - 1);
+                }
+            }
+            let network = self.hosts.limit(broker, Limit::NetworkSpeed);
+            limit.rate < received || network.is_some_and(|speed| speed.bytes < sent)
+        })
+    }
+
     pub(super) fn note_unnamed_producers(&mut self) {
         let (traffic, storage) = (&self.producer.traffic, &mut self.hosts.storage);
         let is_unnamed = |partition| {
@@ -73,6 +91,8 @@ impl Cluster {
                 slowest.is_leader
                     && (load.waiting_producers().is_none() || self.is_saturated(slowest.broker))
             });
+            let is_of_producers =
+                slowest.is_some_and(|it| self.is_limited_by_producers(it, load.acks));
             let buffers = &mut self.producer.traffic.buffers;
             let is_in_use =
                 buffers.get(&load.partition).is_some_and(|buffer| buffer.next_at.is_some());
@@ -83,7 +103,8 @@ impl Cluster {
             let buffer = buffers.get_or_insert_with(load.partition, || SendBuffer::new(load.acks));
             (buffer.producers, buffer.interval) = (load.producers, load.interval);
             (buffer.acks, buffer.slowest, buffer.inflow) = (load.acks, slowest, load.accepted);
-            buffer.saturates_leader = saturates_leader;
+            (buffer.saturates_leader, buffer.is_limited_by_producers) =
+                (saturates_leader, is_of_producers);
             buffer.set_rates(BufferRates { offered: load.rate, sent }, self.now);
         }
     }
@@ -115,6 +136,7 @@ impl Cluster {
         let traffic = self.traffic();
         if traffic.buffers.is_empty()
             && traffic.offered_loads().all(|load| load.waiting_producers().is_none())
+            && !traffic.running_sources().any(|source| self.is_limited_by_round_trips(source))
             && !self.has_saturated_leader()
         {
             return Vec::new();
@@ -141,7 +163,7 @@ impl Cluster {
     }
 
     /// Whether some leader is offered more than it can append.
-    pub(super) fn has_saturated_leader(&self) -> bool {
+    fn has_saturated_leader(&self) -> bool {
         let total: u64 = self.traffic().offered_loads().map(|load| load.rate).sum();
         self.append_limits().any(|(broker, limit)| limit.rate < total && self.is_saturated(broker))
     }
@@ -194,12 +216,9 @@ impl Cluster {
                 Some(_) => self.replicating_leader(load, &flows)?,
                 None => self.appending_leader(load)?,
             };
-            Some(Demand {
-                partition: load.partition,
-                leader,
-                rate: self.wanted_rate(load),
-                producers,
-            })
+            let (partition, rate) = (load.partition, self.wanted_rate(load));
+            let own_limit = self.limit_of_producers(partition, rate);
+            Some(Demand { partition, leader, rate, producers, own_limit })
         }));
         let workload = self.workload(demands, flows);
         let known = &mut self.hosts.storage.write_limits;

@@ -28,6 +28,7 @@ impl Cluster {
             return self.submit(&command, out);
         }
         self.check(command)?;
+        while self.prepare(command, out) {}
         let handling = &mut Handling::of(None, out);
         self.carry_out(command, handling);
         self.settle(handling);
@@ -74,14 +75,9 @@ impl Cluster {
                 if !self.producer.replaced_at.is_empty() {
                     self.note_new_producer();
                 }
-                let storage = &mut self.hosts.storage;
-                storage.former_record_sizes = (self.now, storage.record_sizes.clone());
+                self.hosts.storage.keep_record_sizes(self.now);
                 let (mut turn, nodes) = self.turn(Node::Producer);
                 nodes.producer.start_traffic(plan, &mut turn);
-                // The first record stands for a second of writes, which must also fit through the leader.
-                if self.has_saturated_leader() {
-                    self.limit_producers();
-                }
                 self.plan_write(plan.traffic.partition);
                 let (mut turn, nodes) = self.turn(Node::Producer);
                 nodes.producer.write_first(plan.traffic.partition, &mut turn);
@@ -108,7 +104,10 @@ impl Cluster {
                 self.hosts.remote.is_down = false;
                 self.effects.fact(Fact::RemoteStorageStarted);
             }
-            Command::StopTraffic => self.producer.stop_traffic(),
+            Command::StopTraffic => {
+                self.hosts.storage.keep_record_sizes(self.now);
+                self.producer.stop_traffic();
+            }
             Command::SetIdempotence(value) => {
                 self.producer.numbering.set(*value);
                 self.note_new_producer();

@@ -36,6 +36,9 @@ impl Cluster {
             self.write_records(id, &under_way.message, handling);
         }
         let InFlight { from, to, message, .. } = under_way;
+        if matches!(message, Message::MetadataRecords(_)) {
+            self.schedule_metadata_refreshes();
+        }
         match (from, to) {
             (from, Node::Broker(to)) => self.deliver_to_broker(from, to, message, handling),
             (Node::Broker(from), Node::Controller) => {
@@ -241,6 +244,10 @@ impl Cluster {
                 self.time_out_replica_request(follower, leader)
             }
             Timer::OffsetsRetention => self.expire_offsets(),
+            Timer::ParkedFetches => {
+                self.expire_parked_fetches();
+                self.write_early();
+            }
             Timer::UncleanRecovery(partition) => self.finish_recovery(partition),
             Timer::Broker { id, incarnation, timer } => {
                 if matches!(timer, BrokerTimer::Checkpoint | BrokerTimer::Register) {

@@ -18,6 +18,9 @@ impl Cluster {
         let (mut turn, mut nodes) = self.turn(Node::Broker(id));
         let Some(broker) = nodes.broker(id) else { return };
         broker.end_process(how, &mut turn);
+        if how != Stop::Clean {
+            self.network.killed_at.insert(id, self.now);
+        }
         self.disconnect(id, heard, handling);
     }
 

@@ -22,6 +22,14 @@ pub(crate) struct Waiting {
 impl Cluster {
     pub(super) fn freeze(&mut self, id: BrokerId) {
         let heard = self.last_heard(id);
+        let coordinator = self.config.group.and_then(|group| self.acting_leader(group.offsets));
+        if coordinator.is_some_and(|leader| leader.broker == id)
+            && self.config.has_default_clients()
+        {
+            for member in 1..=self.members().len() as u8 {
+                self.at_member(member, |member, turn| member.wait_for_coordinator(id, turn));
+            }
+        }
         self.network.frozen = self.network.frozen.with(id);
         self.backlog.insert(id, Waiting { since: self.now, ..Waiting::default() });
         self.lose_contact(id, heard);

@@ -22,7 +22,7 @@ use crate::command::Node;
 use crate::consumer::LogEdge;
 use crate::effects::Timer;
 use crate::event::Fact;
-use crate::group::{CONSUMERS_MAX, GroupConfig};
+use crate::group::GroupConfig;
 use crate::ids::BatchId;
 use crate::processing::Processing;
 use crate::publishing::Publisher;
@@ -79,7 +79,9 @@ impl Cluster {
         let which = self.add_group(None, config);
         let image = self.controller.controller.image();
         let mut members: Vec<GroupConsumer> =
-            (1..=CONSUMERS_MAX).map(|id| GroupConsumer::new(id, config, image)).collect();
+            (1..=self.config.room_for_consumers.max(config.consumers))
+                .map(|id| GroupConsumer::new(id, config, image))
+                .collect();
         for member in &mut members {
             member.configure(self.config(), &None);
         }

@@ -25,7 +25,8 @@ impl Cluster {
         let may_gain_protocol =
             !self.kafka.has_group_shares() && self.kafka.older_level().is_some();
         let protocol = if may_gain_protocol { Default::default() } else { config.protocol };
-        GroupConfig { session_timeout, protocol, ..config.in_release(self.kafka) }
+        let config = self.config.with_default_commit(config).in_release(self.kafka);
+        GroupConfig { session_timeout, protocol, ..config }
     }
 
     /// Why the group coordinator can't write.

@@ -55,7 +55,7 @@ impl Cluster {
         for (group, CoordinatedGroup { config, expiry, .. }) in self.group.groups.iter().enumerate()
         {
             // Auto-commit keeps an unchanged offset fresh, although those commits are not simulated.
-            if config.commit == CommitTime::Auto && expiry.empty_since.is_none() {
+            if config.commit() == CommitTime::Auto && expiry.empty_since.is_none() {
                 continue;
             }
             offsets.extend(self.group_at(group).partitions().filter_map(|partition| {

@@ -2,6 +2,7 @@
 
 use highwater_protocol::bandwidth::{self, LimitedBy};
 use highwater_protocol::lag::Millis;
+use highwater_protocol::leader::Leadership;
 use highwater_protocol::leader::effective_min_isr;
 use highwater_protocol::produce::{Acks, admit};
 use highwater_protocol::{BrokerId, PartitionId};
@@ -132,20 +133,15 @@ impl Cluster {
                 && it.flow.is_behind
                 && !it.flow.is_in_sync
         };
-        self.hosts.storage.transfers.iter().any(copies)
-            && self.replica(leader, partition).is_some_and(|replica| {
-                let (committed, Some(state)) = (replica.log.high_watermark(), replica.leadership())
-                else {
-                    return false;
-                };
-                committed < replica.log.end()
-                    && state
-                        .isr
-                        .maximal()
-                        .iter()
-                        .filter_map(|id| state.remote(id))
-                        .all(|it| it.log_end > Some(committed))
-            })
+        let Some(replica) = self.replica(leader, partition) else { return false };
+        let committed = replica.log.high_watermark();
+        let is_ahead = |state: &Leadership| {
+            let mut members = state.isr.maximal().iter().filter_map(|id| state.remote(id));
+            members.all(|it| it.log_end > Some(committed))
+        };
+        committed < replica.log.end()
+            && replica.leadership().is_some_and(is_ahead)
+            && self.hosts.storage.transfers.iter().any(copies)
     }
 
     /// Whether a follower needs longer for its backlog than a write waits for it.

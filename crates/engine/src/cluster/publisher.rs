@@ -66,11 +66,10 @@ impl Cluster {
     /// The records of an event `e` are called `e`, `e'`, `e''` and so on.
     fn attempt_delivery(&mut self, index: usize) {
         let Delivery { event, partition, acks, .. } = self.publisher().deliveries[index].clone();
-        let mut name = event.to_string();
-        while self.ledger.by_name(&name).is_some() {
-            name.push('\'');
-        }
-        self.hand_to_producer(&Produce { acks, ..Produce::new(&*name, partition) });
+        let name = self.ledger.unused_name(&event);
+        // The application's own retries are what an outbox is about.
+        let write = Produce { acks, retries: Some(0), ..Produce::new(&*name, partition) };
+        self.hand_to_producer(&write);
         let (Some(original), Some(batch)) =
             (self.ledger.by_name(&event), self.ledger.by_name(&name))
         else {

@@ -2,6 +2,7 @@
 
 use highwater_protocol::backpressure::consumer_id;
 use highwater_protocol::bandwidth::{Flow, LimitedBy, Share, bytes_in, time_for};
+use highwater_protocol::group::AUTO_COMMIT_INTERVAL;
 use highwater_protocol::keyless::{least_where, scaled};
 use highwater_protocol::lag::Millis;
 use highwater_protocol::log::{Entry, ReplicaLog};
@@ -65,6 +66,7 @@ impl Cluster {
         for (&(subscriber, partition), read) in reads.iter_mut() {
             let mut bytes =
                 if read.limit.is_some() { read.ahead.max(0).cast_unsigned() } else { 0 };
+            let mut longest = 0;
             for entry in self.readable(subscriber, partition, read.offset) {
                 if bytes == 0 {
                     break;
@@ -82,7 +84,11 @@ impl Cluster {
                         before,
                         self.now,
                     );
+                    longest = longest.max(read.longest_wait);
                 }
+            }
+            if let Some(log) = self.ledger.waits.get_mut(&subscriber) {
+                log.longest_in_part = log.longest_in_part.max(longest);
             }
         }
         self.hosts.storage.reads = reads;
@@ -117,7 +123,7 @@ impl Cluster {
         let fetches = member.reading.iter().filter_map(|(&partition, reading)| {
             let broker = self.acting_leader(partition)?.broker;
             let is_limited =
-                member.time_per_record() > 0 || self.limits_reads(subscriber, partition, broker);
+                member.micros_per_record() > 0 || self.limits_reads(subscriber, partition, broker);
             let fetches = reading.waits_for.is_none_or(|used| used == broker);
             (is_limited && fetches && member.is_up && self.network.reaches(node, broker)).then_some(
                 Fetch { subscriber, partition, broker, position: reading.position?, reset },
@@ -194,11 +200,21 @@ impl Cluster {
         let write_rate =
             if self.holds_records(partition) { 0 } else { storage.growth(broker, partition) };
         let records =
-            member.filter(|member| member.time_per_record() > 0).map(GroupConsumer::poll_limit);
+            member.filter(|member| member.micros_per_record() > 0).map(GroupConsumer::poll_limit);
         let poll = u64::from(records.unwrap_or(0)) * self.record_bytes_in(partition, read);
         // What a consumer gets ahead of its rate must not be more than its broker sends in a second.
         let speed = self.hosts.append_limit(broker).map_or(u64::MAX, |limit| limit.rate);
-        let usual_backlog = poll.min(speed) + storage.tolerance(partition);
+        // While the producer's backlog takes all of that speed, nothing is left to make up for it.
+        let is_draining = speed < u64::MAX
+            && !self.config.counts_steps
+            && self
+                .producer
+                .pending
+                .keys()
+                .map(|id| self.ledger.batch(*id))
+                .any(|it| it.partition == partition && it.count > 1);
+        let usual_backlog =
+            if is_draining { 0 } else { poll.min(speed) + storage.tolerance(partition) };
         let is_behind = self.unread_bytes((subscriber, partition), read) > usual_backlog;
         let flow = Flow {
             leader: broker,
@@ -223,8 +239,7 @@ impl Cluster {
     /// Divides a member's time equally among its partitions. One that keeps up with less leaves the rest to the others.
     fn share_processing(&self, member: &GroupConsumer, demands: &mut [ReadDemand]) {
         // Times are microseconds of work in each second.
-        let (each @ 1.., capacity) =
-            (member.time_per_record() * 1_000, member.workers() * 1_000_000)
+        let (each @ 1.., capacity) = (member.micros_per_record(), member.workers() * 1_000_000)
         else {
             return;
         };
@@ -304,32 +319,96 @@ impl Cluster {
         }
     }
 
-    /// A member that crashes in the middle of a record is assumed to be halfway between two commits.
-    pub(super) fn lose_read_progress(&mut self, id: u8) {
+    /// A member that keeps up, and commits automatically, repeats the writes since its last commit. That commit and the crash
+    /// both fall within simulated records.
+    fn divide_at_auto_commit(&mut self, id: u8) {
         let member = self.members().iter().find(|member| member.id.consumer == id);
-        let Some(member) = member.filter(|member| member.work.is_empty()) else { return };
-        let (group, commit) = (member.group, self.group_at(member.group).config().commit);
-        let applies_duplicates = member.applies_duplicates();
-        let storage = &mut self.hosts.storage;
-        let own =
-            storage.read_demands.iter().filter(|demand| demand.flow.follower == consumer_id(id));
-        let own = Vec::from_iter(own.filter(|demand| demand.limit.is_some()));
-        for demand in &own {
-            let Some(read) = storage.reads.get_mut(&(demand.subscriber, demand.partition)) else {
+        let Some(member) = member.filter(|it| it.applies_duplicates()) else { return };
+        let Some(time) = member.time_since_auto_commit(self.now) else { return };
+        let (group, sizes) = (self.group_at(member.group), &self.ledger.sizes);
+        let (mut added, mut spared) = (0, Vec::new());
+        for (source, load) in self.divisible_loads().map(|(source, load, _)| (source, load)) {
+            let id = load.partition;
+            let reading = member.reading.get(&id).filter(|reading| !reading.is_paused);
+            let (Some(reading), Some(leader)) = (reading, self.acting_leader(id)) else { continue };
+            let Some((from, to)) = group.committed(id).zip(reading.position) else { continue };
+            if to < leader.log.high_watermark() || group.read_limit(id).is_some() {
                 continue;
-            };
-            let mut bytes = demand.poll / own.len() as u64;
-            if commit == CommitTime::Auto {
-                bytes =
-                    bytes.max(bytes_in(read.rate, highwater_protocol::group::AUTO_COMMIT_INTERVAL));
             }
-            let bytes = (bytes / 2).min(read.ahead.max(0).cast_unsigned());
-            if commit == CommitTime::Before {
-                (read.ahead, read.missed) = (read.ahead + bytes.cast_signed(), read.missed + bytes);
-            } else {
-                read.ahead -= bytes.cast_signed();
-                if applies_duplicates {
-                    self.ledger.outside.groups[group].repeated_bytes += bytes;
+            let records = leader.log.range(from, to).iter().map(|entry| entry.record);
+            let mut processed = records.filter(|record| group.times_done(*record) == 1).peekable();
+            let first = processed.peek().copied();
+            let simulated: u64 = processed.map(|record| sizes.of(record)).sum();
+            let repeated = bytes_in(load.accepted, time.min(self.now - source.started_at()));
+            added += repeated.saturating_sub(simulated);
+            // If more than a part of the first record is too much, the commits have been failing.
+            let excess = simulated.saturating_sub(repeated.max(source.plan.record_bytes()));
+            spared
+                .extend(first.filter(|it| (1..sizes.of(*it)).contains(&excess)).zip(Some(excess)));
+        }
+        let index = member.group;
+        let results = &mut self.ledger.outside.groups[index];
+        results.repeated_bytes += added;
+        results.missed_bytes.extend(spared.into_iter().map(|(record, bytes)| ((record, 2), bytes)));
+    }
+
+    /// A simulated record stands for many polls. A member that crashes in one is assumed to be halfway between two commits.
+    pub(super) fn lose_read_progress(&mut self, id: u8) {
+        self.divide_at_auto_commit(id);
+        let member = self.members().iter().find(|member| member.id.consumer == id);
+        let Some(member) = member else { return };
+        let (group, commit) = (member.group, self.group_at(member.group).config().commit());
+        let (applies_duplicates, work) = (member.applies_duplicates(), member.work.clone());
+        let polled = |partition| work.iter().filter(move |task| task.partition == partition);
+        let storage = &mut self.hosts.storage;
+        let busy = Vec::from_iter(storage.read_demands.iter().filter(|demand| {
+            let has_polled =
+                commit != CommitTime::Auto && polled(demand.partition).next().is_some();
+            demand.flow.follower == consumer_id(id)
+                && demand.poll > 0
+                && demand.limit.map_or(has_polled, |limit| limit == ReadLimit::Processing)
+        }));
+        for demand in &busy {
+            let read = storage.reads.get_mut(&(demand.subscriber, demand.partition));
+            let Some(read) = read else { continue };
+            let first = polled(demand.partition).next();
+            let Some(record) = first.map(|task| task.record).or(read.next) else { continue };
+            let (sizes, results) = (&self.ledger.sizes, &mut self.ledger.outside.groups[group]);
+            let (size, least) = (sizes.of(record), sizes.record_bytes(Some(record)));
+            if size <= least {
+                continue;
+            }
+            let mut poll = demand.poll / busy.len() as u64;
+            if commit == CommitTime::Auto {
+                poll = poll.max(bytes_in(read.rate, AUTO_COMMIT_INTERVAL));
+            } else if demand.limit.is_none() {
+                // A member that keeps up polls what has arrived during its last commit.
+                poll = poll.min(bytes_in(demand.write_rate, 4 * self.config.timings.network_delay));
+            }
+            let (half, ahead) = ((poll / 2).clamp(least, size), read.ahead.max(0).cast_unsigned());
+            match (commit, first) {
+                (CommitTime::Before, None) => {
+                    let bytes = half.min(size.saturating_sub(ahead));
+                    (read.ahead, read.missed) =
+                        ((ahead + bytes).cast_signed(), read.missed + bytes);
+                }
+                (CommitTime::Before, Some(_)) => {
+                    let skipped = half / polled(demand.partition).count() as u64;
+                    results.processed_parts.extend(
+                        polled(demand.partition).map(|task| {
+                            (task.record, sizes.of(task.record).saturating_sub(skipped))
+                        }),
+                    );
+                }
+                (_, first) => {
+                    // The next member continues within the record.
+                    let processed = first.map_or(ahead, |_| size);
+                    read.offset = first.map_or(read.offset, |task| task.offset);
+                    read.next = Some(record);
+                    read.ahead = processed.saturating_sub(half).cast_signed();
+                    let repeated =
+                        if commit == CommitTime::Auto { half.min(processed) } else { half };
+                    results.repeated_bytes += repeated * u64::from(applies_duplicates);
                 }
             }
         }

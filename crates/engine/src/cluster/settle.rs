@@ -355,6 +355,7 @@ fn is_periodic(timer: Timer) -> bool {
         }
         Timer::Group | Timer::Writeback(..) | Timer::OffsetsRetention => true,
         Timer::Client(..)
+        | Timer::ParkedFetches
         | Timer::Transactions
         | Timer::Voter(_)
         | Timer::FetchTimeout(..)

@@ -48,6 +48,8 @@ impl Cluster {
             backlog: _,
             unread: _,
             recoveries: _,
+            // It takes no time.
+            refinement: _,
             // A retirement continues when a copy has ended.
             retiring: _,
             // Time does not change these.
@@ -112,6 +114,11 @@ impl Cluster {
         may_begin.then(|| SteadyTime::until_change(most))
     }
 
+    /// The skipped time, if it has to be a multiple of [`PERIOD`]. A long run can't afford the steps that this leaves.
+    pub(crate) fn skipped_in_periods(&self) -> Option<Millis> {
+        (!self.config.saves_steps()).then(|| self.ledger.clock.skipped())
+    }
+
     /// What each component reports.
     pub(crate) fn steady_times(
         &self,
@@ -125,7 +132,7 @@ impl Cluster {
     pub(crate) fn steady_time(&self, until: Millis) -> Option<Millis> {
         let limit = self.skip_limit(self.agenda.next_at()?, until)?;
         let writes = self.newest_skipped_writes()?;
-        limit.shortest(self.steady_times(&writes), self.ledger.clock.skipped())
+        limit.shortest(self.steady_times(&writes), self.skipped_in_periods())
     }
 
     /// Advances every component by a part of a skip that is at most [`Cluster::time_to_next_deletion`].

@@ -11,7 +11,7 @@ use super::Cluster;
 use crate::command::Node;
 use crate::event::Fact;
 use crate::traffic::{
-    Block, BlockCause, BufferUse, Conditions, Congestion, PartitionQueue, RECORD_SIZE, Source,
+    Block, BlockCause, BufferUse, Conditions, Congestion, PartitionQueue, Source,
 };
 
 /// With a limit on their retries, writes are assumed to fail at once, unless one has waited so long.
@@ -47,15 +47,26 @@ impl Cluster {
         source.set_known(known);
         self.discard_metadata_if_due();
         let source = &self.traffic().sources[&first];
-        if !source.begins_round() {
+        if source.has_long_rounds() && source.begins_second() && self.follows_outage(source) {
+            self.source_mut(first).hold_due_writes();
+            self.plan_round(first);
+        } else if !source.begins_round() {
             let partition = source.next_partition();
             let is_new = source.chooses_partitions() && source.blocking.waits_since.is_none();
             if is_new && self.queue_of(source, partition).0.congestion != Congestion::None {
                 self.source_mut(first).defer_next();
             }
-        } else if source.has_sizes || self.may_hold_back(source) {
+        } else if source.has_sizes || !source.pipeline.awaits_ack && self.may_hold_back(source) {
             self.plan_round(first);
         }
+    }
+
+    /// Whether some partition of an application takes no writes, or did so at its last plan.
+    fn follows_outage(&self, source: &Source) -> bool {
+        let may_begin = self.now <= self.hosts.storage.changed_at + LONG_WAIT;
+        let is_stalled = |partition| self.queue_of(source, partition).0.is_stalled();
+        !self.config.counts_steps
+            && (source.blocking.is_stalled || may_begin && source.partitions().any(is_stalled))
     }
 
     fn source_mut(&mut self, first: PartitionId) -> &mut Source {
@@ -69,7 +80,8 @@ impl Cluster {
         let lacks_leader = |partition| self.producer.lacks_leader(partition);
         source.blocking.waits_since.is_some()
             || self.producer.lacks_metadata()
-            || (held + 1) * u64::from(RECORD_SIZE) > self.memory_of(source).unwrap_or(BUFFER_MEMORY)
+            || (held + 1) * source.plan.record_bytes()
+                > self.memory_of(source).unwrap_or(BUFFER_MEMORY)
             || source.chooses_partitions() && (held > 0 || source.partitions().any(lacks_leader))
     }
 
@@ -78,9 +90,14 @@ impl Cluster {
         let (queues, waits): (Vec<_>, Vec<_>) =
             source.partitions().map(|partition| self.queue_of(source, partition)).unzip();
         let longest_wait = waits.into_iter().fold(0, Ord::max);
-        let cause = self.cause_of_waits(&queues);
+        let (highest_rate, ack_waits) = self.batching_of(source);
+        let cause = match self.cause_of_waits(&queues) {
+            cause if !source.pipeline.awaits_ack || cause == Some(BlockCause::NoMetadata) => cause,
+            cause => (cause.is_some() || highest_rate < source.plan.byte_rate())
+                .then_some(BlockCause::Ack),
+        };
         let (mut memory, mut timeout) =
-            (self.memory_of(source), self.delivery_timeout_for(source.client));
+            (self.memory_of(source), self.config.delivery_timeout(source.client));
         if cause == Some(BlockCause::Outage) {
             // Other libraries have buffers of other sizes, and most of them don't block.
             memory = memory.filter(|_| source.is_java());
@@ -95,6 +112,7 @@ impl Cluster {
             memory: memory.unwrap_or(u64::MAX),
             timeout: timeout.unwrap_or(Millis::MAX),
             lacks_metadata: self.producer.lacks_metadata(),
+            highest_rate,
         };
         let without_broker =
             self.producer.metadata.unreachable_since().map(|since| self.now - since);
@@ -102,11 +120,13 @@ impl Cluster {
         let source = self.source_mut(first);
         let former = Vec::from_iter(source.loads());
         source.plan_round(&conditions);
+        source.set_waits(ack_waits);
         let has_new_loads = source.has_sizes && !source.loads().eq(former);
         let blocking = &mut source.blocking;
         blocking.waits_since = cause.map(|_| blocking.waits_since.unwrap_or(began));
         (blocking.buffer.bytes, blocking.buffer.memory) = (bytes, memory);
         blocking.timeout = conditions.timeout;
+        blocking.is_stalled = conditions.queues.iter().any(PartitionQueue::is_stalled);
         let (actual, equal) = source.stalled_shares(&conditions.queues);
         let sums = &mut self.producer.traffic.stalled_shares;
         *sums = (sums.0 + actual, sums.1 + equal);
@@ -147,22 +167,24 @@ impl Cluster {
         match (former, blocked_by) {
             (_, Some(BlockCause::NoMetadata)) => self.effects.fact(Fact::SendAwaitsMetadata),
             (None, Some(BlockCause::Outage)) => self.effects.fact(Fact::BufferFull { memory }),
-            (Some(BlockCause::Outage | BlockCause::NoMetadata), None) => {
+            (None, Some(BlockCause::Ack)) => self.effects.fact(Fact::SendAwaitsAck),
+            (Some(BlockCause::Outage | BlockCause::NoMetadata | BlockCause::Ack), None) => {
                 self.effects.fact(Fact::SendResumed);
             }
             _ => {}
         }
     }
 
-    /// The `buffer.memory` of an application's producers. If that is set, traffic without `producers` has one.
+    /// What an application's producers can hold: their `buffer.memory`, or one record each if it waits for each ack. If
+    /// `buffer.memory` is set, unlimited producers have one buffer.
     pub(super) fn memory_of(&self, source: &Source) -> Option<u64> {
-        let memory = self.config().producer_buffer.memory;
-        match source.plan.producers {
-            Some(producers) => {
-                Some(memory.unwrap_or(BUFFER_MEMORY).saturating_mul(producers.count.into()))
-            }
-            None => memory,
-        }
+        let memory = if source.pipeline.awaits_ack {
+            Some(source.plan.record_bytes())
+        } else {
+            self.config().producer_buffer.memory
+        };
+        let all = |count: u32| memory.unwrap_or(BUFFER_MEMORY).saturating_mul(count.into());
+        source.producers().map(|producers| all(producers.count)).or(memory)
     }
 
     /// An application's queue for a partition, and for how long its oldest batch has waited.
@@ -177,8 +199,8 @@ impl Cluster {
         let lacks_leader = self.producer.lacks_leader(partition);
         if lacks_leader || !is_served {
             let (unanswered, wait) = self.unanswered_traffic(source, partition);
-            let queue =
-                |congestion| (PartitionQueue { congestion, waiting: buffered + unanswered }, wait);
+            let waiting = buffered + unanswered + source.held_bytes(partition);
+            let queue = |congestion| (PartitionQueue { congestion, waiting }, wait);
             // With `acks=0`, a write that has been sent is complete.
             let will_wait =
                 source.retries_until_timeout() && (acks != Acks::None || unanswered > 0);

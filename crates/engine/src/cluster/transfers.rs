@@ -19,12 +19,19 @@ use crate::event::Event;
 use crate::table::SmallMap;
 use crate::traffic::Load;
 
-/// The least time between two updates while nothing changes.
-pub(super) const UPDATE_INTERVAL: Millis = 100;
+/// The least time between two updates while nothing changes, and the same in a long run.
+const UPDATE_INTERVAL: Millis = 100;
+const LONG_RUN_UPDATE_INTERVAL: Millis = 500;
 /// The longest that a copy delays the other partitions of its fetcher.
 const RESPONSE_DELAY_MAX: Millis = 5_000;
 
 impl Cluster {
+    pub(super) fn is_update_due(&self) -> bool {
+        let interval =
+            if self.config.saves_steps() { LONG_RUN_UPDATE_INTERVAL } else { UPDATE_INTERVAL };
+        self.hosts.storage.updated_at + interval <= self.now
+    }
+
     /// Brings bytes, disks and rates up to the present.
     pub(crate) fn update_transfers(&mut self, out: &mut Vec<Event>) {
         let elapsed = self.now - std::mem::replace(&mut self.hosts.storage.updated_at, self.now);

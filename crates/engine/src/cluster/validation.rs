@@ -23,7 +23,9 @@ impl Cluster {
         if command.required_rule().is_some_and(|rule| self.kafka.rejects(rule)) {
             return Err(Refusal::Unsupported(self.kafka));
         }
-        if self.kafka.validates_idempotence() && self.producer.conflicts_with_idempotence(command) {
+        if self.kafka.validates_idempotence()
+            && self.producer.conflicts_with_idempotence(command, &self.config)
+        {
             return Err(Refusal::IdempotenceConflict);
         }
         match command {

@@ -118,5 +118,33 @@ LeaderSaturated { partition: PartitionId, broker: BrokerId, rate: u64, offered: 
     rule: Rule::Nobodys,
     because: past.caused(),
 }
+/// The producers' batches are too few or too small for the offered rate. Both rates are in bytes per second.
+#[doc(hidden)]
+ProducersLimited { partition: PartitionId, rate: u64, offered: u64 } => {
+    name: "producers-limited",
+    setting: "batch.size",
+    category: Category::Protocol,
+    weight: Meaningful,
+    rule: Rule::Nobodys,
+    because: past.caused(),
+}
+/// The application waits for each ack, and has fallen behind its rate.
+#[doc(hidden)]
+SendAwaitsAck => {
+    name: "send-awaits-ack",
+    category: Category::Protocol,
+    weight: Meaningful,
+    rule: Rule::Nobodys,
+    because: past.caused(),
+}
+/// The application has had no ack for a batch for this time, and has sent its records again.
+#[doc(hidden)]
+SentByApplication { batch: BatchId, time: Millis } => {
+    name: "sent-by-application",
+    category: Category::Protocol,
+    weight: Meaningful,
+    rule: Rule::Nobodys,
+    because: past.caused(),
+}
     } } };
 }

@@ -50,6 +50,12 @@ impl Ledger {
         self.sizes.of(record)
     }
 
+    /// The bytes of one of Kafka's records in a record; 0 if it has no size.
+    #[must_use]
+    pub fn size_of_one(&self, record: RecordId) -> u64 {
+        self.size_of(record).min(self.sizes.record_bytes(Some(record)))
+    }
+
     /// How many of Kafka's records so many bytes of a record are, in thousandths. A record without a size is one.
     pub(crate) fn thousandths_of_records(&self, record: RecordId, bytes: u64) -> u64 {
         if self.size_of(record) == 0 {
@@ -123,22 +129,30 @@ impl Ledger {
         &self,
         partition: PartitionId,
     ) -> impl DoubleEndedIterator<Item = Millis> {
-        self.acked_records().filter_map(move |(record, _, latency)| {
-            (self.batch(self.batch_of(record)?.0).partition == partition).then_some(latency)
-        })
+        self.acked_records_of(Some(partition)).map(|(.., latency)| latency)
     }
 
     /// Each acknowledged record, with its send time on the nodes' clock and its wait for the ack.
     pub fn acked_records(&self) -> impl DoubleEndedIterator<Item = (RecordId, Millis, Millis)> {
-        let acked = self.send_times.iter().filter_map(|(id, times)| {
-            let batch = self.batch(*id);
+        self.acked_records_of(None)
+    }
+
+    /// The same for one partition, or for all.
+    fn acked_records_of(
+        &self,
+        partition: Option<PartitionId>,
+    ) -> impl DoubleEndedIterator<Item = (RecordId, Millis, Millis)> {
+        let acked = self.send_times.iter().filter_map(move |(id, times)| {
+            let batch =
+                Some(self.batch(*id)).filter(|it| partition.is_none_or(|id| id == it.partition))?;
             let ProduceOutcome::Acked(at) = batch.outcome else { return None };
             Some((batch, *times, at))
         });
-        acked.flat_map(|(batch, times, acked_at)| {
+        acked.flat_map(move |(batch, times, acked_at)| {
             (0..batch.count).map(move |index| {
                 let sent_at = send_time(batch, times, index);
-                (RecordId(batch.first.0 + index), sent_at, acked_at - sent_at)
+                let record = RecordId(batch.first.0 + index);
+                (record, sent_at, acked_at - sent_at + self.sizes.wait(record))
             })
         })
     }

@@ -75,9 +75,12 @@ impl Pair<'_> {
         self.maker.tasks.iter().filter_map(time).max()
     }
 
-    /// The newest committed record of a load, while a task keeps up. It stands for writes that continue until the next record,
-    /// so the task leaves it until then, and the target lacks it if the source is lost.
+    /// The newest committed record of a load, while a task keeps up. The task leaves it until the next record or a fault, so
+    /// that the mirror has a lag, as it has between Kafka's records.
     pub(super) fn unfinished_record(self, task: &Task) -> Option<Offset> {
+        if self.source.refinement.mirrored.is_some() {
+            return None;
+        }
         task.transfer.filter(|(flow, _)| flow.write_rate > 0 && task.limited_rate().is_none())?;
         let log = &self.source_leader(task)?.log;
         let newest = Offset(log.high_watermark().0.checked_sub(1)?);
@@ -169,6 +172,7 @@ impl PairTurn<'_> {
             leader,
             rate,
             producers: Some(PRODUCER),
+            own_limit: None,
         });
         for (partition, limit) in self.target.external_write_limits(demands.collect()) {
             let task = self.maker.tasks.iter_mut().find(|task| task.partition == partition);

@@ -7,7 +7,7 @@ use highwater_protocol::lag::Millis;
 use highwater_protocol::log::{Entry, ReplicaLog};
 use highwater_protocol::read::{self, Isolation, ReaderKind};
 use highwater_protocol::replica::Replica;
-use highwater_protocol::{LeaderEpoch, Offset, RecordId};
+use highwater_protocol::{BrokerId, LeaderEpoch, Offset, RecordId};
 
 use super::state::{Pair, PairTurn, Process, Response, Task};
 use crate::event::Fact;
@@ -202,6 +202,26 @@ impl PairTurn<'_> {
             (Some((to, entries.last().map(|it| it.epoch))), fetch_at);
         let [_, cause] = self.announce(Fact::MirrorFetched { partition, from: first, to });
         self.enqueue(index, first, &entries, cause);
+    }
+
+    /// Each task that keeps up with a leader gets the response that is on its way, and then what the leader has committed.
+    pub(super) fn fetch_at_once(&mut self, leader: BrokerId) {
+        let now = self.source.now;
+        for index in 0..self.maker.tasks.len() {
+            let task = &self.maker.tasks[index];
+            let is_led = self.view().source_leader(task).is_some_and(|it| it.broker == leader);
+            if !is_led || task.limited_rate().is_some() {
+                continue;
+            }
+            for _ in 0..2 {
+                self.maker.tasks[index].memory.fetch_at = now;
+                self.fetch(index);
+                if let Some(response) = &mut self.maker.tasks[index].memory.response {
+                    response.due = now;
+                }
+                self.receive(index);
+            }
+        }
     }
 
     fn delay(&self) -> Millis {

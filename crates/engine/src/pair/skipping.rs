@@ -51,7 +51,7 @@ impl Pair<'_> {
         // A wait ends as long after MirrorMaker's periodic tasks as it would without a skip.
         let most =
             limit.length().checked_sub((skipped + limit.length() - MARGIN) % self.period())?;
-        SteadyTime::until_change(most).shortest(self.steady_times().into_iter(), skipped)
+        SteadyTime::until_change(most).shortest(self.steady_times().into_iter(), Some(skipped))
     }
 
     /// What MirrorMaker and the components of both clusters report.

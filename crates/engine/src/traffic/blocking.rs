@@ -1,7 +1,7 @@
 //! What happens to an application while `send()` blocks. Each of its producers has one thread, which skips the writes
-//! that fall due meanwhile.
+//! that fall due meanwhile, unless their source keeps them.
 
-use highwater_protocol::bandwidth::bytes_in;
+use highwater_protocol::bandwidth::{bytes_in, time_for};
 use highwater_protocol::keyless::scaled;
 use highwater_protocol::lag::Millis;
 
@@ -24,17 +24,27 @@ pub(crate) struct Blocking {
     pub(crate) buffer: BufferUse,
     /// The time of the run at which writes began to wait, while some do.
     pub(crate) waits_since: Option<Millis>,
+    /// Whether some partition took no writes when the present round was planned.
+    pub(crate) is_stalled: bool,
     /// For how long the present call has been blocked.
     call_time: Millis,
     /// The skipped time in which calls were blocked.
     skipped: Millis,
     /// For how long a write holds its memory.
     pub(crate) timeout: Millis,
+    /// The bytes that are due, and that the application has yet to write.
+    pub(crate) backlog: u64,
 }
 
 impl Blocking {
     pub(crate) fn has_blocked(&self) -> bool {
         self.buffer.blocked_by.is_some()
+    }
+
+    pub(crate) fn take_backlog(&mut self, most: u64) -> u64 {
+        let taken = self.backlog.min(most);
+        self.backlog -= taken;
+        taken
     }
 
     pub(crate) fn end_call(&mut self) {
@@ -69,26 +79,36 @@ impl Source {
         let blocked_in = |time| scaled(time, refused, self.steady_rate());
         let Some(cause) = self.blocking.buffer.blocked_by else { return };
         let calls_in = |time: Millis| match (cause, self.cycle()) {
-            (BlockCause::SlowReplica, _) => 0,
+            (BlockCause::SlowReplica | BlockCause::Ack, _) => 0,
             (_, Some(cycle)) => time / cycle * (blocked_in(cycle) / max_block),
             (_, None) => time / max_block,
         };
         // A skip has several parts, and each can be shorter than a call.
         let earlier = self.blocking.skipped;
-        let calls = (max_block > 0).then(|| calls_in(earlier + time) - calls_in(earlier));
+        let calls = (max_block > 0 || cause == BlockCause::Ack)
+            .then(|| calls_in(earlier + time) - calls_in(earlier));
         shortfall.blocked += calls.map_or(0, |_| blocked_in(time));
         self.count_refused(bytes_in(refused, time), calls, shortfall);
         self.blocking.skipped += time;
     }
 
     /// Each producer fails one record for each call that times out. Without a `max.block.ms`, every write fails at once.
-    fn count_refused(&self, bytes: u64, calls: Option<u64>, shortfall: &mut Shortfall) -> bool {
-        let producers = self.plan.producers.map_or(1, |producers| producers.count);
-        let failed =
-            calls.map_or(bytes, |calls| calls * u64::from(producers) * self.plan.record_bytes());
-        shortfall.never_sent += bytes;
-        let failed = failed.min(shortfall.never_sent);
-        shortfall.never_sent -= failed;
+    pub(crate) fn count_refused(
+        &mut self,
+        bytes: u64,
+        calls: Option<u64>,
+        shortfall: &mut Shortfall,
+    ) -> bool {
+        let one_each = u64::from(self.pipeline.producers.count) * self.plan.record_bytes();
+        let unsent =
+            if self.waits { &mut self.blocking.backlog } else { &mut shortfall.never_sent };
+        *unsent += bytes;
+        let failed = calls.map_or(bytes, |calls| calls * one_each).min(*unsent);
+        *unsent -= failed;
+        if self.waits {
+            let wait = time_for(self.blocking.backlog, self.plan.byte_rate()).unwrap_or(0);
+            shortfall.source_wait = shortfall.source_wait.max(wait);
+        }
         shortfall.timed_out += failed;
         shortfall.timeouts += failed.div_ceil(self.plan.record_bytes());
         failed > 0

@@ -1,60 +1,26 @@
 //! One application's traffic: when it writes, and which partition gets each write.
 //!
-//! With sizes, a simulated record stands for a period of writes. A round gives each partition one such record, whose size
-//! is that partition's share. Without sizes, a partition with a smaller share misses some of its turns instead.
+//! With sizes, a simulated record stands for a partition's writes since its last one. A round gives each partition one such
+//! record, whose size is that partition's share. Without sizes, a partition with a smaller share misses some of its turns instead.
+
+mod rounds;
 
 use highwater_protocol::PartitionId;
-use highwater_protocol::bandwidth::bytes_in;
-use highwater_protocol::buffer::{self, Queue};
+use highwater_protocol::batching::Pipeline;
 use highwater_protocol::client_library::ClientLibrary;
-use highwater_protocol::keyless::{Batching, Intake, Partitioner, scaled};
+use highwater_protocol::keyless::scaled;
 use highwater_protocol::lag::Millis;
+use highwater_protocol::produce::Acks;
 
 use super::blocking::Blocking;
 use super::{Load, Partitioning, Producers, TrafficPlan};
+use crate::config::ClusterConfig;
+pub(crate) use rounds::{Conditions, Congestion, PartitionQueue};
 
 /// Traffic with sizes writes a record to each partition every second, and at most so many in all.
 const PACE_MAX: u32 = 8;
 /// With the default backoff, so many retries outlast the default `delivery.timeout.ms`.
 const MANY_RETRIES: u32 = 1_200;
-
-/// How a partition takes writes.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub(crate) enum Congestion {
-    None,
-    /// The partition takes only so many bytes per second.
-    Slowed(u64),
-    /// The partition acknowledges nothing, and its writes wait.
-    Stalled,
-    /// The producer knows that the partition has no leader.
-    Leaderless,
-}
-
-/// What an application holds for a partition.
-#[derive(Clone, Copy, Debug)]
-pub(crate) struct PartitionQueue {
-    pub(crate) congestion: Congestion,
-    /// The bytes that wait because of the congestion.
-    pub(crate) waiting: u64,
-}
-
-impl PartitionQueue {
-    pub(crate) fn is_stalled(&self) -> bool {
-        matches!(self.congestion, Congestion::Stalled | Congestion::Leaderless)
-    }
-}
-
-/// Everything outside an application that decides its next writes.
-pub(crate) struct Conditions {
-    /// One for each of [`Source::partitions`].
-    pub(crate) queues: Vec<PartitionQueue>,
-    pub(crate) partitioner: Partitioner,
-    /// The `buffer.memory` of all producers.
-    pub(crate) memory: u64,
-    /// For how long a write waits until it fails.
-    pub(crate) timeout: Millis,
-    pub(crate) lacks_metadata: bool,
-}
 
 /// A partition that gets records.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
@@ -72,6 +38,14 @@ struct Target {
     rate: u64,
     /// The bytes per second that it would get if it were not slowed.
     demand: u64,
+    /// The time up to which its writes are in simulated records. The parts before a fault can take it past the present.
+    written_until: Millis,
+    /// The bytes of that time that were less than one of Kafka's records.
+    remainder: u64,
+    /// How much longer than a simulated record Kafka's records wait for their acks.
+    wait: Millis,
+    /// The bytes that were offered under earlier plans of this round, and those of them that have fit into the buffer.
+    held: (u64, u64),
 }
 
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
@@ -80,6 +54,13 @@ pub(crate) struct Source {
     pub(crate) client: Option<ClientLibrary>,
     pub(crate) is_running: bool,
     pub(crate) has_sizes: bool,
+    /// Unlimited producers batch as one does.
+    pub(crate) pipeline: Pipeline,
+    has_unlimited_producers: bool,
+    /// Whether the application reads from a source that keeps the records while `send()` blocks.
+    pub(crate) waits: bool,
+    /// The most that a record waits in its producer and behind other requests while no broker is slow.
+    pub(crate) usual_wait: Millis,
     /// The simulated records per second.
     pace: u32,
     started_at: Millis,
@@ -88,10 +69,8 @@ pub(crate) struct Source {
     /// How many partitions of the topic the producer knows.
     known: u32,
     targets: Vec<Target>,
-    /// How many turns have begun, and what is left of the last one.
-    turn: (u32, u64),
-    /// Whether the producer stays with a partition for several simulated records.
-    is_sticky: bool,
+    /// How many turns have begun.
+    turns: u32,
     /// What this round has left for the next one.
     deferred: u64,
     /// The bytes of this round, and how many of them fit into the buffer.
@@ -107,6 +86,31 @@ pub(crate) struct Write {
     pub(crate) offered: u64,
     /// The bytes that fit into the buffer.
     pub(crate) accepted: u64,
+    /// How much longer Kafka's records wait for their acks.
+    pub(crate) wait: Millis,
+}
+
+/// A simulated record that is written out of turn.
+#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
+pub(crate) struct Part {
+    /// The record has the writes that are older than this.
+    pub(crate) age: Millis,
+    /// The least time of writes that it has. What has been written already is made up for by the next records.
+    pub(crate) time: Millis,
+    /// The time for which writes are on their way. Traffic that is younger has not filled that way.
+    pub(crate) depth: Millis,
+    /// The time of further writes that it has with `acks=0`.
+    pub(crate) unnoticed: Millis,
+}
+
+impl Part {
+    /// All writes up to the present.
+    pub(crate) const DUE: Part = Part { age: 0, time: 0, depth: 0, unnoticed: 0 };
+
+    /// The least time of writes that the record has, with these `acks`.
+    pub(crate) fn time_with(self, acks: Acks) -> Millis {
+        self.time + if acks == Acks::None { self.unnoticed } else { 0 }
+    }
 }
 
 impl Source {
@@ -114,35 +118,39 @@ impl Source {
     pub(crate) fn new(
         plan: TrafficPlan,
         partitions: u32,
-        has_sizes: bool,
-        partitioner: Partitioner,
+        max_in_flight: usize,
+        config: &ClusterConfig,
         now: Millis,
     ) -> Source {
+        let capacity = &config.capacity;
+        let has_sizes = plan.bytes.is_some()
+            || (plan.needs_sizes() || capacity.sizes_all_traffic)
+                && !capacity.simulates_each_record;
         let records = (plan.byte_rate() / plan.record_bytes().max(1)).max(1);
-        let most = if plan.partitioning.is_some() { partitions.min(PACE_MAX) } else { 1 };
+        let used = plan.keys_by_partition(partitions).into_iter().filter(|keys| *keys > 0).count();
+        let pipeline =
+            Pipeline { max_in_flight: max_in_flight as u64, ..config.pipeline(plan, partitions) };
+        let most = PACE_MAX.min(used as u32);
         let pace = match (has_sizes, plan.bytes, plan.record_size) {
             (false, ..) => plan.traffic.rate,
             (true, Some(_), None) => most,
             (true, ..) => records.min(most.into()) as u32,
         };
-        let producers = plan.producers.unwrap_or(Producers::ONE);
-        let is_sticky = partitioner == Partitioner::Adaptive
-            && plan.partitioning == Some(Partitioning::RoundRobin)
-            && plan.record_size.is_some()
-            && producers.count == 1
-            && plan.byte_rate() / u64::from(pace) < producers.batch_size.into();
         Source {
             plan,
             client: None,
             is_running: true,
             has_sizes,
+            pipeline,
+            has_unlimited_producers: config.has_unlimited_producers(plan),
+            waits: config.producer_buffer.source_waits,
+            usual_wait: config.usual_wait(plan, pipeline),
             pace,
             started_at: now,
             written: 0,
             known: 0,
             targets: Vec::new(),
-            turn: (0, 0),
-            is_sticky,
+            turns: 0,
             deferred: 0,
             round: (1, 1),
             accepted_rate: None,
@@ -155,23 +163,24 @@ impl Source {
         if known == self.known && !self.targets.is_empty() {
             return;
         }
-        let mut keys = vec![0; known.max(1) as usize];
-        match self.plan.partitioning {
-            Some(by_key @ Partitioning::Keys(count)) => {
-                (0..count).for_each(|index| keys[by_key.partition(index, known) as usize] += 1);
-            }
-            Some(Partitioning::RoundRobin) => keys.fill(1),
-            None => keys[0] = 1,
-        }
+        let keys = self.plan.keys_by_partition(known);
         let ids = (self.plan.traffic.partition.0..).map(PartitionId);
-        let target = |(partition, keys)| Target {
-            partition,
-            keys,
-            share: 0,
-            credit: 0,
-            left_behind: None,
-            rate: 0,
-            demand: 0,
+        let (former, now) = (std::mem::take(&mut self.targets), self.next_at());
+        let target = |(partition, keys)| {
+            let former = former.iter().find(|target| target.partition == partition);
+            Target {
+                partition,
+                keys,
+                share: 0,
+                credit: 0,
+                left_behind: None,
+                rate: 0,
+                demand: 0,
+                written_until: former.map_or(now, |target| target.written_until),
+                remainder: 0,
+                wait: 0,
+                held: former.map_or((0, 0), |target| target.held),
+            }
         };
         self.targets = ids.zip(keys).filter(|(_, keys)| *keys > 0).map(target).collect();
         self.known = known;
@@ -180,6 +189,16 @@ impl Source {
 
     pub(crate) fn partitions(&self) -> impl Iterator<Item = PartitionId> {
         self.targets.iter().map(|target| target.partition)
+    }
+
+    /// `None` if they are so many that they keep their rate.
+    pub(crate) fn producers(&self) -> Option<Producers> {
+        (!self.has_unlimited_producers).then_some(self.pipeline.producers)
+    }
+
+    /// Notes how much longer than a simulated record Kafka's records wait, for each of [`Source::partitions`].
+    pub(crate) fn set_waits(&mut self, waits: Vec<Millis>) {
+        self.targets.iter_mut().zip(waits).for_each(|(target, wait)| target.wait = wait);
     }
 
     pub(crate) fn started_at(&self) -> Millis {
@@ -206,18 +225,55 @@ impl Source {
         self.plan.partitioning == Some(Partitioning::RoundRobin) && self.targets.len() > 1
     }
 
-    /// Whether the records keep one size, so that each is decided by itself.
-    fn has_equal_records(&self) -> bool {
-        !self.has_sizes || self.is_sticky
+    /// Whether a simulated record stands for more than one of Kafka's.
+    pub(crate) fn joins_records(&self) -> bool {
+        self.has_sizes && self.record_size() > self.plan.record_bytes()
+    }
+
+    /// Refuses what is due, and ends a round in which the application has waited for one ack. Returns whether it is such a round.
+    pub(crate) fn end_wait_for_ack(&mut self) -> bool {
+        let one_each = u64::from(self.pipeline.producers.count) * self.plan.record_bytes();
+        let has_waited =
+            self.pipeline.awaits_ack && self.joins_records() && self.round.1 <= one_each;
+        if has_waited {
+            (self.round.1, self.turns) = (0, 0);
+        }
+        has_waited
     }
 
     /// Whether the next write needs a new plan.
     pub(crate) fn begins_round(&self) -> bool {
-        self.has_equal_records() || self.next_target() == 0
+        !self.has_sizes || self.next_target() == 0
+    }
+
+    /// Whether a round takes more than a second, so that an outage can begin and end within it.
+    pub(crate) fn has_long_rounds(&self) -> bool {
+        self.joins_records() && self.targets.len() > self.pace as usize
+    }
+
+    /// Whether the next write is the first of a second.
+    pub(crate) fn begins_second(&self) -> bool {
+        self.written.is_multiple_of(self.pace)
+    }
+
+    /// Keeps the writes up to now for each partition's next record, so that a new plan applies only to later ones.
+    pub(crate) fn hold_due_writes(&mut self) {
+        for index in 0..self.targets.len() {
+            let offered = self.take_due(index, self.next_at());
+            let accepted = scaled(offered, self.round.1, self.round.0);
+            let held = &mut self.targets[index].held;
+            *held = (held.0 + offered, held.1 + accepted);
+        }
+    }
+
+    /// The bytes that a partition has in the buffer, and in no simulated record yet.
+    pub(crate) fn held_bytes(&self, partition: PartitionId) -> u64 {
+        let index = self.targets.binary_search_by_key(&partition, |target| target.partition);
+        index.map_or(0, |index| self.targets[index].held.1)
     }
 
     fn next_target(&self) -> usize {
-        self.turn.0 as usize % self.targets.len()
+        self.turns as usize % self.targets.len()
     }
 
     /// The bytes per second of all partitions, before `send()` blocks.
@@ -241,113 +297,8 @@ impl Source {
             },
             record_size: record_size.max(target.share),
             interval,
-            producers: self.plan.producers,
+            producers: self.producers().map(|all| all.with_records_of(self.plan.record_bytes())),
         })
-    }
-
-    /// Gives each partition the share of its keys, and lets every write into the buffer.
-    pub(crate) fn plan_without_congestion(&mut self) {
-        let size = self.record_size();
-        let round = size * self.targets.len() as u64 + std::mem::take(&mut self.deferred);
-        let keys = self.targets.iter().map(|target| u64::from(target.keys)).sum();
-        for target in &mut self.targets {
-            target.share = scaled(round, target.keys.into(), keys);
-            target.rate = (size * u64::from(self.pace) * u64::from(target.keys)).div_ceil(keys);
-            target.demand = target.rate;
-        }
-        (self.round, self.accepted_rate) = ((round, round), None);
-    }
-
-    /// Divides the next round among the partitions, and decides how much of it fits into the buffer.
-    pub(crate) fn plan_round(&mut self, conditions: &Conditions) {
-        self.plan_without_congestion();
-        for (target, queue) in self.targets.iter_mut().zip(&conditions.queues) {
-            let is_leaderless = queue.congestion == Congestion::Leaderless;
-            target.left_behind =
-                target.left_behind.max(Some(queue.waiting)).filter(|_| is_leaderless);
-        }
-        if conditions.lacks_metadata {
-            (self.round.1, self.accepted_rate) = (0, Some(0));
-        } else if conditions.queues.iter().any(|queue| queue.congestion != Congestion::None) {
-            if self.chooses_partitions() {
-                self.avoid_congestion(conditions);
-            }
-            self.limit_by_memory(conditions);
-        }
-    }
-
-    fn avoid_congestion(&mut self, conditions: &Conditions) {
-        let producers = self.plan.producers.unwrap_or(Producers::ONE);
-        let (full, count) = (producers.unacknowledged(), u64::from(producers.count));
-        // A leader is assumed to respond within a millisecond.
-        let sent = bytes_in(self.plan.byte_rate(), 1).max(count * self.plan.record_bytes());
-        let batching = Batching { full, sent: sent.min(full) };
-        // Only the producers that were writing to a partition fill a batch for it.
-        let begun = count.div_ceil(self.targets.len() as u64) * u64::from(producers.batch_size);
-        let (interval, timeout) = (self.interval(), conditions.timeout);
-        let (mut now, mut later) = (Vec::new(), Vec::new());
-        for (target, &PartitionQueue { congestion, waiting }) in
-            self.targets.iter().zip(&conditions.queues)
-        {
-            let [in_round, per_second] = match congestion {
-                Congestion::None => [Intake::Unlimited; 2],
-                Congestion::Slowed(rate) => [bytes_in(rate, interval), rate].map(Intake::Limited),
-                Congestion::Stalled => [(waiting, 500), (0, timeout)]
-                    .map(|(waiting, growth)| Intake::Stalled { waiting, growth }),
-                Congestion::Leaderless => {
-                    let room = begun.saturating_sub(target.left_behind.unwrap_or(0));
-                    let unusable =
-                        if self.has_equal_records() { room % self.record_size() } else { 0 };
-                    [room - unusable, 0].map(|room| Intake::Leaderless { room })
-                }
-            };
-            now.push(in_round);
-            later.push(per_second);
-        }
-        let (shares, _) = conditions.partitioner.divide(self.round.0, &now, batching);
-        let (rates, level) = conditions.partitioner.divide(self.steady_rate(), &later, batching);
-        for (index, target) in self.targets.iter_mut().enumerate() {
-            (target.share, target.rate) = (shares[index], rates[index]);
-            let is_slowed = matches!(later[index], Intake::Limited(_));
-            target.demand = if is_slowed { target.rate.max(level) } else { target.rate };
-        }
-    }
-
-    fn limit_by_memory(&mut self, conditions: &Conditions) {
-        let queues = |share: fn(&Target) -> u64, time: Millis| {
-            let all = self.targets.iter().zip(&conditions.queues);
-            Vec::from_iter(all.filter_map(|(target, queue)| {
-                let sent = match queue.congestion {
-                    Congestion::None => return None,
-                    Congestion::Slowed(rate) => bytes_in(rate, time),
-                    Congestion::Stalled | Congestion::Leaderless => 0,
-                };
-                Some(Queue { waiting: queue.waiting, share: share(target), sent })
-            }))
-        };
-        let (offered, memory) = (self.round.0, conditions.memory);
-        let accepted = if self.has_equal_records() {
-            let held: u64 = conditions.queues.iter().map(|queue| queue.waiting).sum();
-            if held + self.record_size() <= memory { offered } else { 0 }
-        } else {
-            buffer::accepted(offered, memory, &queues(|target| target.share, self.interval()))
-        };
-        if accepted < offered || self.blocking.has_blocked() {
-            let (rate, queues) = (self.steady_rate(), queues(|target| target.rate, 1_000));
-            self.accepted_rate =
-                Some(buffer::accepted_steadily(rate, memory, &queues, conditions.timeout));
-        }
-        self.round.1 = accepted;
-    }
-
-    /// This round's bytes for the partitions that take no writes, and their equal shares. Both are 0 without a choice.
-    pub(crate) fn stalled_shares(&self, queues: &[PartitionQueue]) -> (u64, u64) {
-        if !self.chooses_partitions() || queues.iter().all(PartitionQueue::is_stalled) {
-            return (0, 0);
-        }
-        let stalled = self.targets.iter().zip(queues).filter(|(_, queue)| queue.is_stalled());
-        let equal = stalled.clone().count() as u64 * self.record_size();
-        (stalled.map(|(target, _)| target.share).sum(), equal)
     }
 
     /// Whether some of this round's writes don't fit into the buffer.
@@ -378,44 +329,88 @@ impl Source {
     /// Leaves the next partition's share to the next round, because that partition has stalled during this one.
     pub(crate) fn defer_next(&mut self) {
         let index = self.next_target();
-        self.deferred += std::mem::take(&mut self.targets[index].share);
+        self.deferred += self.take_due(index, self.next_at());
+        self.targets[index].share = 0;
     }
 
+    /// The record whose turn it is.
     pub(crate) fn write(&mut self) -> Write {
-        let (index, offered) = if self.has_equal_records() {
-            (self.choose_target(), self.record_size())
-        } else {
+        let (index, offered) = if self.has_sizes {
             let index = self.next_target();
-            self.turn.0 += 1;
-            (index, self.targets[index].share)
+            self.turns += 1;
+            // Kafka's first record is written at the start.
+            let first = if self.written == 0 { self.plan.record_bytes() } else { 0 };
+            let first = first * u64::from(self.joins_records());
+            (index, first + self.take_due(index, self.next_at()))
+        } else {
+            (self.choose_target(self.written), self.record_size())
         };
         self.written += 1;
-        let accepted = scaled(offered, self.round.1, self.round.0);
+        self.offer(index, offered)
+    }
+
+    /// The next record without a size becomes due, and waits for [`Source::write_from_backlog`].
+    pub(crate) fn postpone(&mut self) {
+        self.written += 1;
+        self.blocking.backlog += self.record_size();
+    }
+
+    /// The partition of the oldest record without a size that is due and has not been written, if there is one.
+    pub(crate) fn write_from_backlog(&mut self) -> Option<PartitionId> {
+        let behind = self.blocking.backlog.div_ceil(self.record_size()) as u32;
+        (self.blocking.take_backlog(self.record_size()) > 0).then(|| {
+            let index = self.choose_target(self.written.saturating_sub(behind));
+            self.targets[index].partition
+        })
+    }
+
+    /// A partition's record out of turn. It has whole records of Kafka.
+    pub(crate) fn write_part(&mut self, partition: PartitionId, part: Part, now: Millis) -> Write {
+        let index = self.targets.partition_point(|target| target.partition < partition);
+        let time = if self.started_at + part.depth <= now { part.time } else { 0 };
+        let filled = (self.targets[index].written_until + time).min(now + part.depth);
+        let unnoticed = part.time_with(self.plan.traffic.acks) - part.time;
+        let due = self.take_due(index, filled.max(now.saturating_sub(part.age)) + unnoticed);
+        let remainder = due % self.plan.record_bytes();
+        self.targets[index].remainder = remainder;
+        self.offer(index, due - remainder)
+    }
+
+    /// The bytes that a target gets up to a time.
+    fn take_due(&mut self, index: usize, until: Millis) -> u64 {
+        if !self.joins_records() {
+            return self.targets[index].share;
+        }
+        let round = 1_000 * self.targets.len() as Millis;
+        let target = &mut self.targets[index];
+        let time = until.saturating_sub(target.written_until);
+        target.written_until += time;
+        std::mem::take(&mut target.remainder)
+            + scaled(target.share, time * Millis::from(self.pace), round)
+    }
+
+    fn offer(&mut self, index: usize, offered: u64) -> Write {
+        let held = std::mem::take(&mut self.targets[index].held);
+        let (offered, accepted) =
+            (offered + held.0, scaled(offered, self.round.1, self.round.0) + held.1);
         if let Some(left_behind) = &mut self.targets[index].left_behind {
             *left_behind += accepted;
         }
-        Write { partition: self.targets[index].partition, offered, accepted }
+        let Target { partition, wait, .. } = self.targets[index];
+        Write { partition, offered, accepted, wait }
     }
 
-    /// The target of a record that can't be divided. Each takes its turn once its shares add up to the largest one.
-    fn choose_target(&mut self) -> usize {
+    /// The target of a record without a size. Each takes its turn once its shares add up to the largest one.
+    fn choose_target(&mut self, record: u32) -> usize {
         if let Some(by_key @ Partitioning::Keys(_)) = self.plan.partitioning {
-            let number = by_key.partition(self.written, self.known) as u16;
+            let number = by_key.partition(record, self.known) as u16;
             let partition = PartitionId(self.plan.traffic.partition.0 + number);
             return self.targets.partition_point(|target| target.partition < partition);
         }
-        let (count, size) = (self.targets.len(), self.record_size());
-        let current = (self.turn.0 as usize + count - 1) % count;
-        if self.turn.1 > 0 && self.targets[current].share > 0 {
-            self.turn.1 = self.turn.1.saturating_sub(size);
-            return current;
-        }
         let largest = self.targets.iter().map(|target| target.share).fold(0, Ord::max);
-        let batch_size = self.plan.producers.unwrap_or(Producers::ONE).batch_size;
-        let rest = if self.is_sticky { u64::from(batch_size) - size } else { 0 };
         loop {
             let index = self.next_target();
-            self.turn = (self.turn.0 + 1, rest);
+            self.turns += 1;
             let target = &mut self.targets[index];
             target.credit += target.share;
             if target.share > 0 && target.credit >= largest {

@@ -114,7 +114,7 @@ fn a_group_that_has_committed_nothing_begins_at_the_end_by_default() {
 #[test]
 fn who_commits_first_and_dies_leaves_work_undone() {
     let mut run = start(1, |group| {
-        (group.consumers, group.commit) = (2, CommitTime::Before);
+        (group.consumers, group.commit) = (2, Some(CommitTime::Before));
     });
     run.write("m", 3).wait(1_500).does(Command::StopMember(1, Stop::Crash)).wait(60_000);
     assert_eq!(run.times(), [1, 0, 0]);

@@ -29,7 +29,7 @@ fn crash(id: u8) -> Command {
 }
 
 fn write(name: &str) -> Command {
-    Command::Produce(Produce { retries: 3, ..Produce::new(name, P) })
+    Command::Produce(Produce { retries: Some(3), ..Produce::new(name, P) })
 }
 
 #[test]

@@ -15,7 +15,7 @@ fn answer_lost(idempotence: Idempotence) -> Cluster {
     let mut cluster = cluster(Generation::Strict, 1);
     let mut out: Vec<Event> = Vec::new();
     cluster.submit(&Command::SetIdempotence(idempotence), &mut out).expect("set");
-    let produce = Command::Produce(Produce { count: 2, retries: 3, ..Produce::new("x", P) });
+    let produce = Command::Produce(Produce { count: 2, retries: Some(3), ..Produce::new("x", P) });
     cluster.submit(&produce, &mut out).expect("produce");
     // The records arrive after 10 ms; their answer would leave after 30 ms.
     cluster.run_until(20, &mut out);

@@ -16,7 +16,7 @@ fn does(cluster: &mut Cluster, command: &Command, until: u64) {
 }
 
 fn write(name: &str, retries: u32) -> Command {
-    Command::Produce(Produce { retries, ..Produce::new(name, P) })
+    Command::Produce(Produce { retries: Some(retries), ..Produce::new(name, P) })
 }
 
 fn outcome(cluster: &Cluster, name: &str) -> ProduceOutcome {

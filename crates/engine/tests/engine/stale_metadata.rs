@@ -14,7 +14,7 @@ const NEW: BrokerId = BrokerId(1);
 
 fn produce(cluster: &mut Cluster, retries: u32) -> Vec<Event> {
     let mut out = Vec::new();
-    let write = Produce { retries, ..Produce::new("x", P) };
+    let write = Produce { retries: Some(retries), ..Produce::new("x", P) };
     cluster.submit(&Command::Produce(write), &mut out).expect("produce");
     out
 }

@@ -32,7 +32,7 @@ fn request(name: &str, partition: u16, transaction: Option<&str>) -> Produce {
         count: 2,
         partition: PartitionId(partition),
         acks: Acks::All,
-        retries: 3,
+        retries: Some(3),
         at: None,
         transaction: transaction.map(Into::into),
         key: None,

@@ -116,7 +116,9 @@ impl Script<'_> {
     }
 
     fn produce(&self, name: &str) -> Produce {
-        Produce { acks: self.kafka.settings().acks, ..Produce::new(name, self.partition) }
+        // The explorer's producer never retries.
+        let (acks, retries) = (self.kafka.settings().acks, Some(0));
+        Produce { acks, retries, ..Produce::new(name, self.partition) }
     }
 
     fn command(&mut self, instruction: Instruction) {
@@ -231,7 +233,7 @@ impl Script<'_> {
         self.heal_links(end);
         self.wait(CALM);
         // The producer may have to find the leader first.
-        let probe = Produce { retries: 9, ..self.produce("probe") };
+        let probe = Produce { retries: Some(9), ..self.produce("probe") };
         self.actions.push(Action::Command(Command::Produce(probe)));
         self.wait(CALM);
         self.expect(not(Claim::Acked(record("probe"))));

@@ -79,7 +79,7 @@ impl Prediction {
         let seconds = (1..HORIZON / SECOND).map(|seconds| seconds * SECOND);
         let last_change = seconds.filter(|ms| facts_after(*ms) != settled).max().unwrap_or(0);
         // Leave time for a commit even if the engine predicts none.
-        let auto_commits = self.scenario.group().is_some_and(|it| it.commit == CommitTime::Auto);
+        let auto_commits = run.last().groups().any(|it| it.config().commit() == CommitTime::Auto);
         let margin = if auto_commits { AUTO_COMMIT_INTERVAL + SECOND } else { 2 * SECOND };
 
         let mut next = self.clone();

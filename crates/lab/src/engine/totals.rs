@@ -37,10 +37,10 @@ pub(crate) fn predict(scenario: &Scenario, kafka: KafkaVersion) -> Result<Totals
     let RunOutcome { acknowledged, lost, rejected, unknown, duplicated, .. } =
         RunOutcome::of_records(last);
     Ok(Totals {
-        acknowledged,
-        lost,
-        failed: rejected + unknown,
-        duplicated,
+        acknowledged: acknowledged as u32,
+        lost: lost as u32,
+        failed: (rejected + unknown) as u32,
+        duplicated: duplicated as u32,
         replicas: own.map(copies).max().unwrap_or(0) as u32,
         ..trace(&run, end).totals()
     })

@@ -2,6 +2,7 @@
 
 use highwater_scenario::Timeline;
 use highwater_scenario::model::Scenario;
+use highwater_scenario::outcome::user_partitions;
 use highwater_scenario::script::OFFSETS_TOPIC;
 
 use super::{Performance, RealPlayer};
@@ -30,10 +31,16 @@ impl RealPlayer<'_> {
             ("failed", failed),
             ("never sent", shortfall.never_sent),
         ];
-        for (real, (name, predicted)) in clients.demand(&["load-totals"])?.split(' ').zip(predicted)
-        {
+        let totals = clients.demand(&["load-totals"])?;
+        for (real, (name, predicted)) in totals.split(' ').zip(predicted) {
             report(name, real.parse().ok(), predicted);
         }
+        let state = engine.state_at(end);
+        let logs = user_partitions(&state).filter_map(|id| Some(&state.acting_leader(id)?.log));
+        let committed = logs.flat_map(|log| log.range(log.start(), log.high_watermark()));
+        let in_logs = committed.map(|entry| state.ledger().size_of(entry.record)).sum();
+        let records = offset_sum(clients, &cluster.addresses(), scenario)?;
+        report("in the logs", records.map(|count| count * size), in_logs);
         if let Some((target, mirror)) = cluster.target.as_ref().zip(outcome.mirror) {
             let records = offset_sum(clients, &target.servers(), &target.own)?;
             let predicted = (bytes.acknowledged + mirror.duplicated_bytes)
@@ -43,6 +50,9 @@ impl RealPlayer<'_> {
         if let Some(group) = outcome.group_bytes {
             report("skipped", Some(Diary::read(GROUP).skipped() * size), group.skipped);
         }
+        let (real, predicted) =
+            (totals.rsplit(' ').next().unwrap_or_default(), outcome.ack_latency_p50.unwrap_or(0));
+        (self.say)(&format!("{:14}median ack {real} ms; in the engine: {predicted} ms", ""));
         Ok(())
     }
 }

@@ -191,7 +191,7 @@ impl<'a> RealPlayer<'a> {
         if last? != Sight::So {
             return Err(LabFailure::new("the consumers didn't get their partitions"));
         }
-        if group.commit == CommitTime::Auto {
+        if group.commit() == CommitTime::Auto {
             // In the engine its five seconds begin with the script. A real consumer commits where it is even if that is no news.
             wait_for(PATIENCE, || {
                 thread::sleep(Duration::from_millis(100));

@@ -1,5 +1,11 @@
 //! The recordings in which Kafka is known to differ from the engine. `docs/lab.md` explains each difference.
 
+const ONE_MORE_BATCH: &[&str] = &[
+    "acknowledged records: 119; in the engine: 135",
+    "failed records: 50; in the engine: 34",
+    "longest time from send to receipt: 105",
+];
+
 /// A recording's name, and the start of each difference that it must have.
 const KNOWN: &[(&str, &[&str])] = &[
     // The broker reported its new directory after it was unfenced, and was not elected.
@@ -14,6 +20,9 @@ const KNOWN: &[(&str, &[&str])] = &[
             "longest time from send to receipt",
         ],
     ),
+    // The broker took 3.5 s to start, in which one more batch expired. Source: these recordings.
+    ("first-broker-maintenance.min-3.4.4.txt", ONE_MORE_BATCH),
+    ("first-broker-maintenance.rf-2.4.4.txt", ONE_MORE_BATCH),
     // The producer stays with an isolated leader for a second `request.timeout.ms`. Source: this recording.
     (
         "group-behind-isolated-leader.hw",

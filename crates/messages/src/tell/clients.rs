@@ -6,11 +6,22 @@ use highwater_protocol::produce::Acks;
 use highwater_protocol::{BrokerId, ErrorCode};
 
 use super::{Sentence, Teller};
+use crate::capacity::speed;
 use crate::caption::acks;
 use crate::compose::{said, sentence, text};
 use crate::keys::Key;
+use crate::outcome::duration;
 
 impl Teller<'_> {
+    pub(super) fn limited(&self, rate: u64, offered: u64) -> Sentence {
+        sentence!(self.locale, ProducersLimited { offered: &speed(offered), rate: &speed(rate) })
+    }
+
+    pub(super) fn sent_by_application(&self, batch: BatchId, time: u64) -> Sentence {
+        let time = &duration(self.locale.lang, time);
+        sentence!(self.locale, SentByApplication { records: self.records(batch), time })
+    }
+
     pub(super) fn sent(&self, batch: BatchId, to: BrokerId, attempt: u32) -> Sentence {
         let (locale, records) = (self.locale, self.records(batch));
         if let Some(from) = self.marker_sender(batch) {

@@ -197,6 +197,9 @@ impl Teller<'_> {
                 locale,
                 ProducersSlowed { broker, offered: &speed(*offered), rate: &speed(*rate) }
             ),
+            Fact::ProducersLimited { rate, offered, .. } => self.limited(*rate, *offered),
+            Fact::SendAwaitsAck => sentence!(locale, SendAwaitsAck),
+            Fact::SentByApplication { batch, time } => self.sent_by_application(*batch, *time),
             Fact::LeaderSaturated { broker, rate, offered, .. } => sentence!(
                 locale,
                 LeaderSaturated { broker, offered: &speed(*offered), rate: &speed(*rate) }
@@ -275,7 +278,8 @@ impl Teller<'_> {
                 sentence!(locale, FailedOver { records: text!(locale, PairSomeData) })
             }
             Fact::FailedOver { unmirrored } => {
-                sentence!(locale, FailedOver { records: mirror::records(locale.lang, *unmirrored) })
+                let records = mirror::records(locale.lang, (*unmirrored).into());
+                sentence!(locale, FailedOver { records })
             }
             Fact::Overtaken { broker, .. } => sentence!(locale, Overtaken { broker }),
             Fact::BrokerAdded { broker } => sentence!(locale, BrokerAdded { broker }),

@@ -1,5 +1,6 @@
 //! The sentence and the card of one loss, which can span many batches. Every slice of losses here has at least one.
 
+use highwater_engine::capacity::Amount;
 use highwater_engine::event::RemovedBy;
 use highwater_engine::verdict::{Loss, LostBy};
 use highwater_protocol::produce::Acks;
@@ -11,7 +12,7 @@ use super::{Sentence, Teller};
 use crate::argument::List;
 use crate::compose::{TextValue, said, sentence, template, text};
 use crate::keys::Key;
-use crate::{capacity, caption, outcome};
+use crate::{capacity, caption, grouped, outcome};
 
 /// A loss of more batches than this does not list their names.
 const NAMES_MAX: usize = 4;
@@ -19,14 +20,18 @@ const NAMES_MAX: usize = 4;
 impl Teller<'_> {
     pub(super) fn loss_sentence(&self, losses: &[&Loss]) -> Sentence {
         let (locale, acks) = (self.locale, &self.acks_of(losses));
+        let is_part_of_load =
+            |loss| self.lost_bytes(loss) > 0 && self.cluster.ledger().record_unit().is_some();
         let what = match losses {
             [loss] if self.is_commit(loss) => {
                 return sentence!(locale, VerdictCommitLost { records: self.lost(loss) });
             }
-            [loss] if loss.acks == Acks::None => {
+            [loss] if !is_part_of_load(loss) && loss.acks == Acks::None => {
                 text!(locale, VerdictSentLost { records: self.lost(loss) })
             }
-            [loss] => text!(locale, VerdictLost { acks, records: self.lost(loss) }),
+            [loss] if !is_part_of_load(loss) => {
+                text!(locale, VerdictLost { acks, records: self.lost(loss) })
+            }
             _ => {
                 let (amount, period) = (&self.amount(losses), &self.period(losses));
                 if self.is_commit(losses[0]) {
@@ -107,9 +112,13 @@ impl Teller<'_> {
     }
 
     fn loss_title(&self, losses: &[&Loss]) -> String {
-        let (locale, acks, count) = (self.locale, &self.acks_of(losses), record_count(losses));
+        let (locale, acks, amount) = (self.locale, &self.acks_of(losses), self.lost_amount(losses));
+        let (count, bytes) = match amount {
+            Amount::Records(count) => (count, 0),
+            Amount::Bytes(bytes) => (record_count(losses).into(), bytes),
+        };
         let are_only_sent = losses.iter().all(|loss| loss.acks == Acks::None);
-        match losses.iter().map(|loss| self.lost_bytes(loss)).sum() {
+        match bytes {
             _ if self.is_commit(losses[0]) && count == 1 => text!(locale, CardCommitLost),
             _ if self.is_commit(losses[0]) => text!(locale, LossCardCommits { count }),
             0 if are_only_sent => text!(locale, CardSentLost { count }),
@@ -132,12 +141,23 @@ impl Teller<'_> {
             .unwrap_or_default()
     }
 
+    /// What is lost, in the unit of the run.
+    fn lost_amount(&self, losses: &[&Loss]) -> Amount {
+        let bytes = losses.iter().map(|loss| self.lost_bytes(loss)).sum();
+        Amount::in_unit(record_count(losses).into(), bytes, self.cluster.ledger().record_unit())
+    }
+
+    fn plain_amount(&self, losses: &[&Loss]) -> String {
+        match self.lost_amount(losses) {
+            Amount::Records(1) => text!(self.locale, PairOneRecord),
+            Amount::Records(count) => text!(self.locale, LossRecords { count: &grouped(count) }),
+            Amount::Bytes(bytes) => capacity::size(bytes),
+        }
+    }
+
     /// The lost bytes or records of several batches, with their names if a script wrote them and they are few.
     fn amount(&self, losses: &[&Loss]) -> String {
-        let amount = match losses.iter().map(|loss| self.lost_bytes(loss)).sum() {
-            0 => text!(self.locale, LossRecords { count: record_count(losses) }),
-            bytes => capacity::size(bytes),
-        };
+        let amount = self.plain_amount(losses);
         let is_traffic = |loss: &&Loss| self.cluster.ledger().batch(loss.batch).is_traffic();
         if losses.len() > NAMES_MAX || losses.iter().any(is_traffic) {
             return amount;
@@ -177,13 +197,11 @@ impl Teller<'_> {
     fn lost(&self, loss: &Loss) -> TextValue<'_> {
         let count = loss.end.0.saturating_sub(loss.first.0);
         let batch = self.cluster.ledger().batch(loss.batch);
-        if let bytes @ 1.. = self.lost_bytes(loss) {
+        if self.lost_bytes(loss) > 0 {
+            let size = &self.plain_amount(&[loss]);
             return text!(
                 self.locale,
-                BytesOfBatch {
-                    size: &capacity::size(bytes),
-                    name: &crate::record_label(&batch.name)
-                }
+                BytesOfBatch { size, name: &crate::record_label(&batch.name) }
             )
             .into();
         }

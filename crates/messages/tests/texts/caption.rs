@@ -119,6 +119,6 @@ fn counts(page: &mut Page) {
     page.heading("counts");
     for count in [0, 1, 2, 1_000] {
         page.text(("mistakes", count), |lang| caption::mistakes(lang, count));
-        page.text(("kept_so_far", count), |lang| caption::kept_so_far(lang, count));
+        page.text(("kept_so_far", count), |lang| caption::kept_so_far(lang, count.into()));
     }
 }

@@ -16,6 +16,7 @@ pub(crate) fn put(page: &mut Page) {
         F::BelongsTo(_) => [F::BelongsTo("set")],
         F::ConflictsWith(_) => [F::ConflictsWith("generation")],
         F::NeedsSetting(_) => [F::NeedsSetting("log.flush.scheduler.interval.ms")],
+        F::DeliveryTimeout(_) => [F::DeliveryTimeout(30_005)],
         F::Exceeds(_) => [F::Exceeds("retention.ms")],
         F::NoMirror => [F::NoMirror],
         F::ThirdCluster => [F::ThirdCluster],

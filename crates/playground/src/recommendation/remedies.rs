@@ -124,6 +124,9 @@ pub(super) fn not_replayed(run: &Timeline, cause: &Cause) -> &'static [&'static 
         DecisionKind::Group(AwaitedSession { .. }) => &["session.timeout.ms"],
         DecisionKind::Group(NotCommitted(_) | CrashedBeforeCommit(_)) => &["app inbox"],
         DecisionKind::Group(Overloaded(_)) => &["partitions", "workers"],
+        DecisionKind::BatchesTooSmall => &["batch.size", "producers", "partitions"],
+        DecisionKind::AwaitedEachAck => &["send", "linger.ms"],
+        DecisionKind::SentByApplication => &["send", "app inbox"],
         DecisionKind::SlowLeader(_) => &["partitions", "network.speed", "disk.speed"],
         DecisionKind::Group(BrokerTooSlow(_)) => &["network.speed", "disk.speed"],
         _ => match decision

@@ -68,6 +68,7 @@ impl Status {
             Status::OutOfSequence(_) => words::out_of_sequence(lang),
             Status::LeaderUnknown(_) => words::leader_unknown(lang),
             Status::Slowdown(slowdown) => return capacity::slowdown(locale, slowdown),
+            Status::SendBlocks(BlockCause::Ack) => capacity::status_awaits_ack(lang),
             Status::SendBlocks(BlockCause::NoMetadata) => capacity::status_no_metadata(lang),
             Status::SendBlocks(_) => capacity::status_buffer_full(lang),
             Status::CatchUp(copy) => capacity::catch_up(locale, copy),

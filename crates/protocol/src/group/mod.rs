@@ -69,6 +69,8 @@ pub enum MemberGone {
 pub const HEARTBEAT_INTERVAL: Millis = 3_000;
 /// Default of `metadata.max.age.ms`: so often a consumer looks whether its topic has got new partitions.
 pub const METADATA_MAX_AGE: Millis = 300_000;
+/// Default of the consumer's `request.timeout.ms`
+pub const REQUEST_TIMEOUT: Millis = 30_000;
 /// Default of `auto.commit.interval.ms`
 pub const AUTO_COMMIT_INTERVAL: Millis = 5_000;
 /// Default of `fetch.max.wait.ms`: a consumer's fetch then returns, even without records. No further fetch is sent for

@@ -145,6 +145,7 @@ impl KafkaVersion {
             .filter(|_| !has_elr || level.supports_elr())
             .ok_or(LevelError::TooLowForElr)?;
         version.levels_behind = levels_behind as u8;
+        version = version.with_client(self.client_release().unwrap_or(Release::LATEST));
         for rule in Rule::ALL {
             if rule
                 .required_level(mode)

@@ -9,6 +9,7 @@ const UNRELATED: &[Rule] = &[
     Rule::LongZooKeeperSession,
     Rule::LongReplicaLagTime,
     Rule::DurableJavaProducer,
+    Rule::LingerByDefault,
     // Failures of controllers and of single log directories
     Rule::CheckQuorum,
     Rule::ScanAfterHeartbeat,

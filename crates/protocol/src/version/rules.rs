@@ -210,7 +210,7 @@ rules! {
 
     // Errors and retries
 
-    /// The release's Java producer defaults to `acks=all` and idempotence. A run states its `acks`, so this is only reported.
+    /// The Java producer defaults to `acks=all` and idempotence.
     DurableJavaProducer, has_durable_java_producer: since(3, 0), since(3, 0), [_], "KIP-679";
     /// A record that fails validation gets `INVALID_RECORD` instead of `CORRUPT_MESSAGE`.
     InvalidRecordError, has_invalid_record_error: since(2, 4), ALWAYS, [Kip320 | Strict | Elr], "KIP-467";
@@ -242,6 +242,8 @@ rules! {
     Rebootstrap, has_rebootstrap: since(3, 8), since(3, 8), [Strict | Elr], "KIP-899";
     /// A producer that reaches no broker discards its metadata by default.
     RebootstrapByDefault, rebootstraps_by_default: NEVER, since(4, 0), [Elr], "KIP-1102";
+    /// `linger.ms` defaults to 5 instead of 0.
+    LingerByDefault, lingers_by_default: NEVER, since(4, 0), [], "KIP-1030";
 }
 
 impl Rule {

@@ -62,6 +62,9 @@ fn is_an_action(fact: &Fact) -> bool {
             | Fact::SendAwaitsMetadata
             | Fact::SendTimedOut { .. }
             | Fact::SendResumed
+            | Fact::SendAwaitsAck
+            | Fact::SentByApplication { .. }
+            | Fact::ProducersLimited { .. }
             | Fact::MirrorStopped { .. }
             | Fact::MirrorLinkCut { .. }
             | Fact::MirrorLinkHealed { .. }

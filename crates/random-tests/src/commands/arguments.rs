@@ -154,7 +154,7 @@ impl Arguments<'_> {
             count: if is_large { 700 } else { self.pick(&[1, 1, 2, 3, 5]) },
             partition: if key.is_some() { topic_of(self.cluster, partition) } else { partition },
             acks: self.acks(),
-            retries: self.pick(&[0, 1, 2, 5, 100]),
+            retries: Some(self.pick(&[0, 1, 2, 5, 100])),
             at: self.random.one_in(8).then(|| self.broker()),
             transaction: None,
             key,

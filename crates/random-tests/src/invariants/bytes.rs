@@ -72,11 +72,18 @@ impl Bytes {
             }
         }
         let mirrored = events.iter().filter_map(|event| largest_copy(cluster, &event.fact));
+        // The parts before a fault can have more than a round of writes.
+        let parts = events.iter().filter_map(|event| {
+            let Fact::ProduceSent { batch, attempt: 1, .. } = event.fact else { return None };
+            let batch = cluster.ledger().batch(batch);
+            batch.is_traffic().then(|| cluster.ledger().size_of(batch.first))
+        });
         self.largest_record = cluster
             .traffic()
             .loads()
             .map(|it| it.record_size)
             .chain(mirrored)
+            .chain(parts)
             .fold(self.largest_record, Ord::max);
         events.iter().try_for_each(|it| self.check_records(cluster, &it.fact))
     }
@@ -96,7 +103,7 @@ impl Bytes {
         copied
     }
 
-    /// A log that retention has not touched stores all its records, apart from the traffic that is arriving.
+    /// A log that retention has not touched stores all its records, apart from the traffic and the response that are arriving.
     fn check_records(&self, cluster: &Cluster, fact: &Fact) -> Checked {
         let Fact::Replicated { broker, partition, .. } = *fact else { return Ok(()) };
         let Some((replica, (topic, _))) =
@@ -114,8 +121,14 @@ impl Bytes {
         let held: u64 =
             replica.log.entries().iter().map(|it| cluster.ledger().size_of(it.record)).sum();
         let stored = cluster.hosts().log_size(broker, partition);
+        let response = cluster
+            .config()
+            .broker_settings
+            .fetch_sizes
+            .response(1)
+            .min(cluster.config().broker_settings.fetch_sizes.window());
         ensure!(
-            !is_retained || held <= stored + 2 * self.largest_record,
+            !is_retained || held <= stored + 2 * self.largest_record + response,
             WithinCapacity,
             "{broker:?} has records of {held} bytes, and stores {stored}"
         );

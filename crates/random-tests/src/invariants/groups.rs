@@ -23,7 +23,7 @@ pub(crate) fn is_at_least_once(
     run.is_durable()
         && !is_compacted(cluster, config.topic)
         && !run.has_sought
-        && config.commit == CommitTime::After
+        && config.commit() == CommitTime::After
         && config.reset == LogEdge::Earliest
 }
 

@@ -262,6 +262,9 @@ impl Said<'_> {
             | Fact::SendAwaitsMetadata
             | Fact::SendTimedOut { .. }
             | Fact::SendResumed
+            | Fact::SendAwaitsAck
+            | Fact::SentByApplication { .. }
+            | Fact::ProducersLimited { .. }
             | Fact::ProducersCaughtUp { .. } => super::producers::fact_holds(state, &event.fact),
             Fact::LogRecoveryStarted { broker, bytes, .. } => {
                 bytes <= state.hosts().disk_used(broker) && !state.broker(broker)?.is_up()

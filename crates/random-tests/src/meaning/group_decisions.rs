@@ -4,6 +4,7 @@ use highwater_engine::application::Safeguard;
 use highwater_engine::capacity::Limit;
 use highwater_engine::consumer::LogEdge;
 use highwater_engine::group::CommitTime;
+use highwater_engine::host::HostAction;
 use highwater_engine::{Fact, Node, Stop};
 use highwater_protocol::group::MemberGone;
 use highwater_storyboard::cause::{Decision, GroupDecision};
@@ -19,6 +20,12 @@ pub(super) fn was_made(
 ) -> Option<bool> {
     let (cluster, end) = (evidence.run.state_at(decision.position), State(evidence.run.last()));
     let (state, id) = (State(&cluster), decision.partition);
+    if let GroupDecision::FetchedFromFormerLeader(broker) = kind {
+        return Some(
+            state.leader(id) != Some(broker)
+                && state.is_cut(Node::Broker(broker), Node::Controller),
+        );
+    }
     let name = decision.group.as_ref().unwrap_or(cluster.groups().next()?.name());
     let (group, at_end) = (cluster.group_named(name)?, end.0.group_named(name)?);
     let config = group.config();
@@ -35,10 +42,10 @@ pub(super) fn was_made(
     let is_gone = |member, why| evidence.has(|fact| *fact == Fact::MemberGone { member, why });
     let has = |safeguard| at_end.application().get(safeguard) == Some(true);
     Some(match kind {
-        GroupDecision::CommittedEarly(_) => config.commit == CommitTime::Before && times? == 0,
-        GroupDecision::AutoCommitted(_) => config.commit == CommitTime::Auto && times? == 0,
+        GroupDecision::CommittedEarly(_) => config.commit() == CommitTime::Before && (times? == 0 || at_end.missed_bytes(record?) > 0),
+        GroupDecision::AutoCommitted(_) => config.commit() == CommitTime::Auto && times? == 0,
         GroupDecision::CommittedAfterProcessing(_) => {
-            config.commit != CommitTime::Before && times? == 1
+            config.commit() != CommitTime::Before && times? == 1
         }
         GroupDecision::NotCommitted(_)
         | GroupDecision::AppliedAgain(_)
@@ -84,7 +91,7 @@ pub(super) fn was_made(
         GroupDecision::CutOff(consumer) => {
             state.is_cut(Node::Member(consumer), Node::Broker(state.leader(id)?))
         }
-        GroupDecision::DidNotBlock(_) => config.commit == CommitTime::Auto,
+        GroupDecision::DidNotBlock(_) => config.commit() == CommitTime::Auto,
         GroupDecision::NotReset(_) => config.never_resets,
         GroupDecision::DeletedUnread => {
             times? == 0
@@ -98,6 +105,9 @@ pub(super) fn was_made(
         }
         GroupDecision::DeadLettered(_) => group.dead_letters().contains(&record?),
         GroupDecision::NoMembers => group.members().all(|member| !member.is_up),
+        GroupDecision::FrozenCoordinator(broker) => evidence.has(|fact| matches!(*fact, Fact::HostChanged { broker: frozen, action: HostAction::Freeze } if frozen == broker)),
+        GroupDecision::FetchedFromFormerLeader(_) => unreachable!("it needs no group"),
+        GroupDecision::OffsetExpired => at_end.times_done(record?) > 1 && evidence.has(|fact| matches!(fact, Fact::OffsetExpired { .. })),
         GroupDecision::NoCoordinator => {
             state.leader(config.offsets).is_none_or(|leader| !state.leads(leader, config.offsets))
         }

@@ -27,7 +27,9 @@ pub(super) fn skipped(
         return sizes;
     }
     let sent = evidence.sent.keys().map(|id| state.0.ledger().batch(*id));
+    let preloaded = state.0.ledger().batches().take(state.config().preloads.len());
     for batch in sent
+        .chain(preloaded.map(|(_, batch)| batch))
         .filter(|batch| state.is_data(batch) && matches!(batch.outcome, ProduceOutcome::Acked(_)))
     {
         for index in 0..batch.count {
@@ -40,7 +42,9 @@ pub(super) fn skipped(
                     None => false,
                 };
                 let missed = Some(group.missed_bytes(record)).filter(|bytes| *bytes > 0);
-                is_left.then(|| state.ledger().size_of(record)).or(missed)
+                is_left
+                    .then(|| state.ledger().size_of(record) - group.processed_bytes(record))
+                    .or(missed)
             });
             sizes.extend(left.max());
         }
@@ -50,11 +54,10 @@ pub(super) fn skipped(
 
 pub(super) fn reprocessed(state: State<'_>, failed_over: Option<Pair<'_>>) -> u64 {
     let Some(pair) = failed_over else {
-        let preloaded = state.config().preloads.iter().map(|preload| preload.count).sum();
         // No event shows the polls from the middle of a record.
         let parts =
             state.groups().map(|group| group.repeated_bytes()).max().filter(|bytes| *bytes > 0);
-        let records = preloaded..state.ledger().record_count();
+        let records = 0..state.ledger().record_count();
         return amount(records.filter_map(|id| repeated_size(state, RecordId(id))).chain(parts));
     };
     let in_source = (0..pair.source.ledger().record_count())

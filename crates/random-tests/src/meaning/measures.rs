@@ -361,9 +361,11 @@ impl<'a> Measured<'a> {
             | Measure::Expired
             | Measure::NeverSent
             | Measure::Blocked
+            | Measure::SourceWait
             | Measure::SendTimeouts => producers::value(run, measure),
             Measure::Acknowledged
             | Measure::Keys
+            | Measure::InSource
             | Measure::LagRecords
             | Measure::LagTime
             | Measure::AchievedRate

@@ -34,10 +34,17 @@ pub(super) fn check(report: &mut Report, moment: Moment<'_>) {
     if !is_whole(pair.source) || !is_whole(pair.target) {
         return;
     }
+    // The application's copies have the name of the record, with primes.
+    let is_resent =
+        |name: &str| copies.keys().any(|copy| copy != name && copy.replace('\'', "") == name);
     report.check(
         state,
         &("The duplicates", counts),
-        counts.duplicated as usize == copies.values().filter(|it| **it > 1).count(),
+        counts.duplicated as usize
+            == copies
+                .iter()
+                .filter(|(name, count)| !name.contains('\'') && (**count > 1 || is_resent(name)))
+                .count(),
     );
     for record in pair.records() {
         let name = state.ledger().record_name(record.record);

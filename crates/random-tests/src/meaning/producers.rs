@@ -5,6 +5,7 @@ use highwater_engine::capacity::{Amount, Limit};
 use highwater_engine::traffic::{BlockCause, RECORD_SIZE, Slowdown};
 use highwater_engine::{Fact, PartitionId};
 use highwater_protocol::BrokerId;
+use highwater_protocol::buffer::SendMode;
 use highwater_protocol::produce::Acks;
 use highwater_scenario::Timeline;
 
@@ -19,6 +20,17 @@ pub(super) fn fact_holds(state: State<'_>, fact: &Fact) -> bool {
     match *fact {
         Fact::ProducersSlowed { partition, broker, rate, offered } => {
             waits_for_isr(state, partition) && is_slowed(state, partition, broker, [rate, offered])
+        }
+        Fact::ProducersLimited { partition, rate, offered } => {
+            let is_meant =
+                |it: &Slowdown| (it.partition, it.rate, it.offered) == (partition, rate, offered);
+            state.traffic().slowdowns().find(is_meant).is_some_and(|it| status_holds(state, &it))
+        }
+        Fact::SendAwaitsAck => state.config().producer_buffer.mode != SendMode::Async,
+        Fact::SentByApplication { batch, time } => {
+            let (ledger, name) = (state.ledger(), &state.ledger().batch(batch).name);
+            state.config().producer_buffer.resend_time().is_some_and(|least| least <= time)
+                && ledger.by_name(&format!("{name}'")).is_some()
         }
         Fact::LeaderSaturated { partition, broker, rate, offered } => {
             is_limited_leader(state, partition, broker)
@@ -45,15 +57,20 @@ pub(super) fn fact_holds(state: State<'_>, fact: &Fact) -> bool {
 pub(super) fn has_blocked(evidence: &Evidence<'_>, state: State<'_>, cause: BlockCause) -> bool {
     let is_announced = |fact: &Fact| match cause {
         BlockCause::NoMetadata => matches!(fact, Fact::SendAwaitsMetadata),
+        BlockCause::Ack => matches!(fact, Fact::SendAwaitsAck),
         _ => matches!(
             fact,
             Fact::BufferFull { .. }
+                | Fact::ProducersLimited { .. }
                 | Fact::ProducersSlowed { .. }
                 | Fact::LeaderSaturated { .. }
                 | Fact::SendAwaitsMetadata
         ),
     };
-    evidence.has(is_announced) && state.traffic().shortfall().first_block.is_some()
+    // The shortfall begins with the first write that does not fit.
+    let is_full = |fact: &Fact| matches!(fact, Fact::BufferFull { .. }) && fact_holds(state, fact);
+    evidence.has(is_announced)
+        && (state.traffic().shortfall().first_block.is_some() || evidence.has(is_full))
 }
 
 /// What the producer holds. A record without a size has the default one.
@@ -78,6 +95,9 @@ pub(super) fn status_holds(state: State<'_>, slowdown: &Slowdown) -> bool {
     let Slowdown { partition, broker, rate, offered, is_leader, is_expiring, .. } = *slowdown;
     let can_slow_down = if is_leader {
         is_limited_leader(state, partition, broker)
+    } else if slowdown.is_of_producers {
+        let mut loads = state.traffic().offered_loads().filter(|load| load.partition == partition);
+        loads.all(|load| load.acks != Acks::None && load.producers.is_some())
     } else {
         waits_for_isr(state, partition)
     };
@@ -142,6 +162,7 @@ pub(super) fn value(run: &Timeline, measure: Measure) -> u64 {
         Measure::NeverSent => in_unit(shortfalls.map(|shortfall| shortfall.never_sent).sum()),
         Measure::Blocked => shortfalls.map(|shortfall| shortfall.blocked).sum(),
         Measure::SendTimeouts => shortfalls.map(|shortfall| shortfall.timeouts).sum(),
+        Measure::SourceWait => shortfalls.map(|shortfall| shortfall.source_wait).fold(0, Ord::max),
         _ => shortfalls
             .map(|shortfall| shortfall.offered_rate - shortfall.achieved_rate)
             .fold(0, Ord::max),

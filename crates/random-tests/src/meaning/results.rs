@@ -71,14 +71,17 @@ impl Tally {
                     {
                         // It stands for many requests, which are acknowledged while it is copied.
                         let copy = state.ledger().run_time(append.at)..event.at;
-                        let step = (copy.end.saturating_sub(copy.start) / u64::from(batch.count))
-                            .max(1_000);
+                        let speed = super::sizes::append_speed(state, append.broker);
+                        let size = state.ledger().batch_size(batch);
+                        // The leader's speed is shared by its two followers.
+                        let seconds = speed.map_or(0, |speed| (2 * size).div_ceil(speed));
+                        let parts = seconds.max(batch.count.into());
+                        let step = (copy.end.saturating_sub(copy.start) / parts).max(1_000);
                         let times = copy.rev().step_by(step as usize);
-                        tally.ack_times.extend(times.take(batch.count as usize));
-                        if let Some(speed) = super::sizes::append_speed(state, append.broker) {
+                        tally.ack_times.extend(times.take(parts as usize));
+                        if let Some(speed) = speed {
                             // A skip adds to the size, and a record has a second of writes without it.
-                            let time = (state.ledger().batch_size(batch) * 1_000 / speed)
-                                .min(u64::from(batch.count) * 1_000);
+                            let time = (size * 1_000 / speed).min(u64::from(batch.count) * 1_000);
                             tally.appends.push(event.at..event.at + time + 1_000);
                         }
                     }
@@ -150,7 +153,7 @@ pub(super) fn check_counts(report: &mut Report, evidence: &Evidence<'_>, moment:
     report.check(
         state,
         &("The answered records", answered),
-        answered == [tally.acknowledged, tally.rejected, tally.unknown],
+        answered == [tally.acknowledged, tally.rejected, tally.unknown].map(u64::from),
     );
     report.check(state, &("The lost records", score.lost), score.lost as usize == tally.lost.len());
     if let Some(bytes) = score.bytes {
@@ -288,9 +291,9 @@ fn hold_after_failover(pair: Pair<'_>, result: RecordsResult) -> bool {
         RecordsResult::NothingLost => lacking.contains(&0),
         RecordsResult::OtherHarm(_) | RecordsResult::NoneWritten => lacking.contains(&lag),
         RecordsResult::Undecided => claims_nothing("it says that the run does not show the answer"),
-        RecordsResult::MissingInTarget(count) => lacking.contains(&(count + lag)),
+        RecordsResult::MissingInTarget(count) => lacking.contains(&(count as u32 + lag)),
         RecordsResult::Lost(count) | RecordsResult::SentLost(count) => {
-            (*lacking.start()..=lacking.end() + lost_there).contains(&(count + lag))
+            (*lacking.start()..=lacking.end() + lost_there).contains(&(count as u32 + lag))
         }
         RecordsResult::PartitionLost | RecordsResult::LogLost | RecordsResult::EmptyLastLeader => {
             lacking.end() + lost_there > 0

@@ -243,7 +243,7 @@ fn holds<'a>(
         Status::SlowBystander(broker) => state.broker(broker)?.slow > 0 && !is_in_an_isr(broker),
         Status::RetryHarm { duplicated } => {
             let repeated = state.ledger().batches().filter(|(_, it)| it.appends.len() > 1);
-            duplicated <= repeated.map(|(_, it)| it.count).sum()
+            duplicated <= repeated.map(|(_, it)| u64::from(it.count)).sum()
                 && evidence.has(|it| matches!(it, Fact::ProduceSent { attempt: 2.., .. }))
         }
     })

@@ -23,7 +23,7 @@ use highwater_scenario::{
     Expectation, Held, PredictedValue, Prediction, ScriptEnd, Subject, Timeline,
 };
 use highwater_storyboard::Storyboard;
-use serde::Serialize;
+use serde::{Serialize, Serializer};
 
 use schema::{
     BrokerState, ConsumerState, EpochEntry, EventEntry, ExpectationResult, LogRecord,
@@ -39,7 +39,7 @@ pub fn pretty(report: &impl Serialize) -> String {
 }
 
 /// The whole report.
-pub(crate) fn of(timeline: &Timeline) -> RunReport {
+pub(crate) fn of(timeline: &Timeline) -> RunReport<'_> {
     let cluster = timeline.last();
     RunReport {
         scenario: timeline.model().slug().to_string(),
@@ -70,7 +70,7 @@ pub(crate) fn of(timeline: &Timeline) -> RunReport {
         }),
         verdicts: verdict::all(cluster),
         metrics: metric::all(&timeline.state_at(0), cluster),
-        events: timeline.events().map(|found| event(cluster, found)).collect(),
+        events: timeline,
     }
 }
 
@@ -236,6 +236,11 @@ fn producer(cluster: &Cluster) -> ProducerState {
         }),
         pending: told(|outcome| matches!(outcome, ProduceOutcome::Pending).then_some(None)),
     }
+}
+
+/// Each event is converted when it is written, since a long run has millions.
+fn serialize_events<S: Serializer>(timeline: &Timeline, out: S) -> Result<S::Ok, S::Error> {
+    out.collect_seq(timeline.events().map(|found| event(timeline.last(), found)))
 }
 
 fn event(cluster: &Cluster, event: &Event) -> EventEntry {

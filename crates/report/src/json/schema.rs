@@ -2,7 +2,7 @@
 
 use highwater_assessment::assessment::Assessment;
 use highwater_protocol::lag::Millis;
-use highwater_scenario::RunOutcome;
+use highwater_scenario::{RunOutcome, Timeline};
 use serde::Serialize;
 
 use super::fact::Field;
@@ -14,7 +14,7 @@ use crate::version::Version;
 
 #[derive(Serialize)]
 #[serde(rename_all = "camelCase")]
-pub(crate) struct RunReport {
+pub(crate) struct RunReport<'a> {
     pub(super) scenario: String,
     #[serde(flatten)]
     pub(super) version: Version,
@@ -39,7 +39,8 @@ pub(crate) struct RunReport {
     pub(super) consumer: Option<ConsumerState>,
     pub(super) verdicts: Vec<VerdictEntry>,
     pub(super) metrics: Vec<MetricChange>,
-    pub(super) events: Vec<EventEntry>,
+    #[serde(serialize_with = "super::serialize_events")]
+    pub(super) events: &'a Timeline,
 }
 
 #[derive(Serialize)]

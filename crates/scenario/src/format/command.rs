@@ -213,7 +213,9 @@ fn write_traffic(out: &mut String, scenario: &Scenario, plan: TrafficPlan) -> fm
     if let Some(size) = record_size {
         write!(out, " record.size={}", exact_size(size.into()))?;
     }
-    if let Some(Producers { count, batch_size }) = producers {
+    if producers == Some(Producers::UNLIMITED) {
+        out.write_str(" producers=unlimited")?;
+    } else if let Some(Producers { count, batch_size }) = producers {
         write!(out, " producers={count}")?;
         if batch_size != Producers::BATCH_SIZE {
             write!(out, " batch.size={}", exact_size(batch_size.into()))?;
@@ -258,8 +260,8 @@ fn write_produce(out: &mut String, scenario: &Scenario, produce: &Produce) -> fm
     if produce.acks != Acks::All || scenario.names_client() {
         write!(out, " acks={}", produce.acks.name())?;
     }
-    if produce.retries != 0 || scenario.names_client() {
-        write!(out, " retries={}", produce.retries)?;
+    if let Some(retries) = produce.retries {
+        write!(out, " retries={retries}")?;
     }
     if let Some(at) = produce.at {
         write!(out, " at {}", scenario.node_id(at))?;

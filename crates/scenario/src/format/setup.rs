@@ -51,6 +51,10 @@ pub(super) fn write_cluster(out: &mut String, scenario: &Scenario) -> fmt::Resul
             config.capacity.limits.get(&limit).map(|it| super::command::limit_value(limit, *it))
         }
         (Setting::Client, _) => config.client.map(|client| client.name().to_owned()),
+        (Setting::ClientVersion, _) if config.named_release().is_some() => config
+            .client_release
+            .and(config.kafka_with_clients().client_release())
+            .map(|it| it.to_string()),
         (Setting::Controllers, _) if scenario.config.controllers != Controllers::One => {
             Some(scenario.config.controllers.voters().len().to_string())
         }

@@ -17,9 +17,12 @@ impl Link {
         if places.all(|place| place.time().is_some()) {
             return Ok(());
         }
+        let mut counted = Scenario::clone(scenario);
+        counted.config.counts_steps = true;
+        let counted = Rc::new(counted);
         let replay = |fast_forward| {
             let settings = self.settings.with_fast_forward(fast_forward);
-            let mut timeline = Timeline::run(Rc::clone(scenario), settings)?;
+            let mut timeline = Timeline::run(Rc::clone(&counted), settings)?;
             let note = repeat(&mut timeline, &self.actions);
             let position = self.at.map(|place| timeline.reach(place));
             Ok((timeline, note, position))

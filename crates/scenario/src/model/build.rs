@@ -5,6 +5,7 @@ use highwater_engine::config::{Controllers, Preload, Timings};
 use highwater_engine::table::SmallSet;
 use highwater_protocol::KafkaVersion;
 use highwater_protocol::node_ids::NodeIds;
+use highwater_protocol::version::Release;
 
 use super::{Scenario, Statement};
 use crate::script::{Text, TopicSetup, round_robin};
@@ -144,6 +145,13 @@ impl Scenario {
             timings::all().filter(|timing| self.sets_timing(timing)).map(|timing| timing.setting);
         (self.kept_timings, self.config.timings) = (set.collect(), self.timings_in(kafka));
         self.config.kafka = kafka;
+        self
+    }
+
+    /// The same with the Java clients of a release, or with the newest ones.
+    #[must_use]
+    pub fn with_client_release(mut self, release: Option<Release>) -> Scenario {
+        self.config.client_release = release;
         self
     }
 

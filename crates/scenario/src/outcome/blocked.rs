@@ -16,6 +16,8 @@ pub enum BlockedBy {
     /// A partition that took them too slowly had.
     SlowReplica,
     NoMetadata,
+    /// The application waited for each ack.
+    Ack,
 }
 
 /// After a failover, the amounts add up both clusters.
@@ -34,6 +36,12 @@ pub struct BlockedWrites {
     pub never_sent: u64,
     /// How many writes reached `max.block.ms`.
     pub timeouts: u64,
+    /// The longest time for which a record stayed in a source that waits.
+    #[serde(rename = "sourceWaitMs", default)]
+    pub source_wait: Millis,
+    /// The bytes that are due, and still in such a source.
+    #[serde(default)]
+    pub in_source: u64,
     /// The size of a record, if the traffic is given in such records.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub record_size: Option<u64>,
@@ -43,18 +51,21 @@ impl BlockedWrites {
     /// `None` if `send()` has never blocked.
     pub(super) fn of<'a>(clusters: impl IntoIterator<Item = &'a Cluster>) -> Option<BlockedWrites> {
         let all = clusters.into_iter().filter_map(|cluster| {
-            let Shortfall { first_block, blocked, never_sent, timeouts, .. } =
+            let Shortfall { first_block, blocked, never_sent, timeouts, source_wait, .. } =
                 cluster.traffic().shortfall();
             Some(BlockedWrites {
                 cause: match first_block?.cause {
                     BlockCause::Outage => BlockedBy::Outage,
                     BlockCause::SlowReplica => BlockedBy::SlowReplica,
                     BlockCause::NoMetadata => BlockedBy::NoMetadata,
+                    BlockCause::Ack => BlockedBy::Ack,
                 },
                 after: first_block?.after,
                 time: blocked,
                 never_sent,
                 timeouts,
+                source_wait,
+                in_source: cluster.traffic().bytes_in_sources(),
                 record_size: cluster.ledger().record_unit(),
             })
         });
@@ -62,6 +73,8 @@ impl BlockedWrites {
             time: first.time + second.time,
             never_sent: first.never_sent + second.never_sent,
             timeouts: first.timeouts + second.timeouts,
+            source_wait: first.source_wait.max(second.source_wait),
+            in_source: first.in_source + second.in_source,
             ..first
         })
     }

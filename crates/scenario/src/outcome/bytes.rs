@@ -82,7 +82,7 @@ impl SlowedWrites {
 impl ByteOutcome {
     /// Some records of the run and their bytes, in the unit of its traffic.
     #[must_use]
-    pub fn amount(&self, records: u32, bytes: u64) -> Amount {
+    pub fn amount(&self, records: u64, bytes: u64) -> Amount {
         Amount::in_unit(records, bytes, self.record_size)
     }
 
@@ -145,10 +145,7 @@ impl RunOutcome {
         let unit = |bytes: &ByteOutcome| bytes.record_size.is_some() && !self.has_failed_over();
         let Some(bytes) = self.bytes.filter(unit) else { return self };
         let groups = self.group_bytes.unwrap_or_default();
-        let count = |records, size| match bytes.amount(records, size) {
-            Amount::Records(count) => count,
-            Amount::Bytes(_) => u32::MAX,
-        };
+        let count = |records, size| bytes.amount(records, size).number();
         RunOutcome {
             acknowledged: count(self.acknowledged, bytes.acknowledged),
             lost: count(self.lost, bytes.lost),

@@ -6,7 +6,7 @@ use highwater_engine::pair::Pair;
 use highwater_protocol::RecordId;
 use serde::{Deserialize, Serialize};
 
-use super::{user_partitions, written};
+use super::{preloaded_or_written, user_partitions};
 
 /// The groups' counts of a [`super::RunOutcome`] in bytes.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default, Serialize, Deserialize)]
@@ -39,7 +39,8 @@ impl GroupBytes {
             let groups = Vec::from_iter(
                 cluster.subscribers(partition).map(|group| (group, group.has_skipped(partition))),
             );
-            for batch in written(cluster).filter(|batch| batch.partition == partition) {
+            for batch in preloaded_or_written(cluster).filter(|batch| batch.partition == partition)
+            {
                 let is_acked = matches!(batch.outcome, ProduceOutcome::Acked(_));
                 for index in 0..batch.count {
                     let record = RecordId(batch.first.0 + index);
@@ -49,18 +50,20 @@ impl GroupBytes {
                     }
                     let offset = batch.acked_append.map(|append| append.first.plus(index));
                     let missed = groups.iter().map(|(group, _)| group.missed_bytes(record)).max();
+                    let lacking = || {
+                        let all = groups.iter().map(|(group, _)| group);
+                        all.filter(|it| !it.has_applied(record) && !it.begins_after(record))
+                    };
                     let whole_or_missed = |is_whole| {
-                        let lacking = groups.iter().filter(|(group, _)| !group.has_applied(record));
                         let processed =
-                            || lacking.map(|(group, _)| group.processed_bytes(record)).min();
+                            || lacking().map(|group| group.processed_bytes(record)).min();
                         if is_whole {
                             ledger.size_of(record) - processed().unwrap_or(0)
                         } else {
                             missed.unwrap_or(0)
                         }
                     };
-                    bytes.unprocessed +=
-                        whole_or_missed(groups.iter().any(|(group, _)| !group.has_applied(record)));
+                    bytes.unprocessed += whole_or_missed(lacking().next().is_some());
                     bytes.skipped += whole_or_missed(groups.iter().any(|(_, has_skipped)| {
                         offset.is_some_and(|offset| has_skipped(offset, record))
                     }));

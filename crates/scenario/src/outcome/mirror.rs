@@ -15,22 +15,22 @@ use crate::availability::{Availability, AvailabilityLog};
 #[serde(rename_all = "camelCase")]
 #[non_exhaustive]
 pub struct MirrorOutcome {
-    pub lag: u32,
+    pub lag: u64,
     #[serde(default)]
     pub lag_bytes: u64,
-    pub missing: u32,
+    pub missing: u64,
     pub missing_bytes: u64,
     /// For how long the load wrote those bytes, in the partition that lacks most.
     #[serde(rename = "missingMs", default)]
     pub missing_time: Millis,
-    pub duplicated: u32,
+    pub duplicated: u64,
     #[serde(default)]
     pub duplicated_bytes: u64,
-    pub extra: u32,
+    pub extra: u64,
     #[serde(default)]
     pub extra_bytes: u64,
-    pub skipped: u32,
-    pub repeated: u32,
+    pub skipped: u64,
+    pub repeated: u64,
     pub storage_factor: u8,
     /// Whether the target has a partition without a leader, which may still lose records.
     pub ends_without_leader: bool,
@@ -43,7 +43,7 @@ pub struct MirrorOutcome {
 #[serde(rename_all = "camelCase")]
 #[non_exhaustive]
 pub struct FailoverOutcome {
-    pub acknowledged: u32,
+    pub acknowledged: u64,
     pub acknowledged_bytes: u64,
     #[serde(default)]
     pub lost_bytes: u64,
@@ -55,12 +55,12 @@ pub struct FailoverOutcome {
     pub timed_out_bytes: u64,
     #[serde(default)]
     pub ends_with_fewer_copies: bool,
-    pub lost: u32,
-    pub rejected: u32,
-    pub unknown: u32,
+    pub lost: u64,
+    pub rejected: u64,
+    pub unknown: u64,
     pub aborted_by_timeout: u32,
-    pub unprocessed: u32,
-    pub group_lag: Option<u32>,
+    pub unprocessed: u64,
+    pub group_lag: Option<u64>,
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub group_bytes: Option<GroupBytes>,
     #[serde(rename = "withoutWritesMs")]
@@ -97,11 +97,11 @@ impl MirrorOutcome {
             unknown_bytes: own_bytes.unknown,
             timed_out_bytes: own_bytes.timed_out,
             ends_with_fewer_copies: own_bytes.ends_with_fewer_copies,
-            lost: lost.len() as u32,
+            lost: lost.len() as u64,
             rejected: own.rejected,
             unknown: own.unknown,
             aborted_by_timeout: own.aborted_by_timeout,
-            unprocessed: pair.unprocessed().len() as u32,
+            unprocessed: pair.unprocessed().len() as u64,
             group_lag: group_lag(target),
             group_bytes: GroupBytes::after_failover(pair),
             without_writes: clients
@@ -121,17 +121,17 @@ impl MirrorOutcome {
                 .sum()
         };
         MirrorOutcome {
-            lag: counts.lag,
-            missing: counts.missing,
+            lag: counts.lag.into(),
+            missing: counts.missing.into(),
             missing_bytes: sized.iter().map(|mirrored| pair.missing_bytes(mirrored)).sum(),
             missing_time: missing_time(pair, &sized),
             lag_bytes: bytes(|mirrored| mirrored.fate == MirrorFate::Pending),
             extra_bytes: bytes(|mirrored| mirrored.is_extra),
             duplicated_bytes: own_bytes.duplicated,
-            duplicated: counts.duplicated,
-            extra: counts.extra,
-            skipped: counts.skipped,
-            repeated: counts.repeated,
+            duplicated: counts.duplicated.into(),
+            extra: counts.extra.into(),
+            skipped: counts.skipped.into(),
+            repeated: counts.repeated.into(),
             storage_factor: pair.config().settings.replication_factor,
             ends_without_leader: own.ends_without_leader,
             diverged: own.diverged,
@@ -199,7 +199,7 @@ impl RunOutcome {
 
     /// Acknowledged records that the target lacks, and that are not on their way there.
     #[must_use]
-    pub fn missing_in_target(&self) -> u32 {
+    pub fn missing_in_target(&self) -> u64 {
         self.mirror.map_or(0, |it| it.missing)
     }
 }

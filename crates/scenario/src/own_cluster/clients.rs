@@ -1,7 +1,7 @@
 //! Fits a script to a cluster's partitions, producer and consumers.
 
 use highwater_engine::idempotence::Idempotence;
-use highwater_engine::traffic::{Partitioning, Producers, RATE_MAX, TrafficPlan};
+use highwater_engine::traffic::{Partitioning, Producers, TrafficPlan};
 use highwater_engine::{Command, Node, PartitionId};
 
 use crate::condition::{Claim, Condition, Polarity};
@@ -10,6 +10,9 @@ use crate::model::{Scenario, Statement};
 use crate::parse::MOST_PARTS;
 use crate::roles::BrokerRef;
 use crate::script::Action;
+
+/// The highest rate that more partitions give traffic, in records per second.
+const RATE_MAX: u32 = 100;
 
 /// The settings that a scenario's producer starts with. `None` is the client's default.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
@@ -125,8 +128,10 @@ impl Scenario {
     /// Traffic goes to the whole topic. Given the partitions that it was written for, each keeps its rate.
     fn fit_traffic(&self, mut plan: TrafficPlan, before: Option<usize>) -> TrafficPlan {
         let topic = &self.topics[0];
-        // Traffic with sizes keeps its rate, which is that of the whole topic.
-        if let Some(before) = before.filter(|_| plan.bytes.is_some() || !plan.needs_sizes()) {
+        // A load keeps its rate, which is that of the whole topic.
+        let is_slow =
+            plan.traffic.rate <= RATE_MAX && plan.record_size.is_none() && plan.producers.is_none();
+        if let Some(before) = before.filter(|_| plan.bytes.is_some() || is_slow) {
             let shared_by = if plan.partitioning.is_some() { before as u32 } else { 1 };
             let each = (plan.traffic.rate / shared_by).max(1);
             plan.traffic.rate = (each * topic.partitions as u32).min(RATE_MAX);

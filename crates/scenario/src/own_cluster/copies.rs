@@ -44,7 +44,7 @@ impl Scenario {
             let usual = default_group();
             let group = self.config.group.get_or_insert(usual);
             if (group.reset, group.commit) == (usual.reset, usual.commit) {
-                (group.reset, group.commit) = (LogEdge::Latest, CommitTime::After);
+                (group.reset, group.commit) = (LogEdge::Latest, Some(CommitTime::After));
             }
         }
     }

@@ -5,6 +5,7 @@ use std::rc::Rc;
 use highwater_engine::PartitionId;
 use highwater_engine::capacity::Limit;
 use highwater_engine::config::Preload;
+use highwater_engine::traffic::Producers;
 use highwater_protocol::LeaderEpoch;
 use highwater_protocol::retention::UNLIMITED_TIME;
 use serde::Serialize;
@@ -26,7 +27,7 @@ pub struct Load {
     pub write_rate: u64,
     /// The `network.speed` of each broker.
     pub copy_speed: u64,
-    /// How many producers share the write rate. `None` stands for so many that they never slow down.
+    /// How many producers share the write rate. `None` leaves that to the release.
     pub producers: Option<u32>,
 }
 
@@ -39,7 +40,7 @@ impl Load {
     pub const PRESETS: [Load; 3] = [
         Load { size: 10 * GB, write_rate: MB, copy_speed: 50 * MB, producers: Some(4) },
         Load::MEDIUM,
-        Load { size: 5_000 * GB, write_rate: 50 * MB, copy_speed: 250 * MB, producers: Some(100) },
+        Load { size: 5_000 * GB, write_rate: 50 * MB, copy_speed: 250 * MB, producers: Some(200) },
     ];
 
     /// The load of a scenario that has a size, a write rate and a copy speed.
@@ -50,7 +51,10 @@ impl Load {
         Some(Load {
             size: Some(capacity.preloads.values().sum()).filter(|it| *it > 0)?,
             write_rate: producer.write_rate?,
-            producers: producer.producers.map(|producers| producers.count),
+            producers: producer
+                .producers
+                .filter(|it| *it != Producers::UNLIMITED)
+                .map(|it| it.count),
             copy_speed: *capacity.limits.get(&Limit::NetworkSpeed)?,
         })
     }

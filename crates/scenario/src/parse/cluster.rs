@@ -4,8 +4,9 @@ use std::rc::Rc;
 
 use highwater_engine::config::ClusterConfig;
 use highwater_protocol::KafkaVersion;
+use highwater_protocol::client_library::ClientLibrary;
 use highwater_protocol::node_ids::NodeIds;
-use highwater_protocol::version::VersionError;
+use highwater_protocol::version::{Release, VersionError};
 
 use super::cursor::{Cursor, Parsed};
 use super::settings::Pairs;
@@ -29,6 +30,7 @@ pub(super) fn read(cursor: &mut Cursor<'_>) -> Parsed<ClusterSetup> {
                 version = version.with(setting, Some(cursor.value(setting)?))
             }
             Setting::Client => config.client = Some(cursor.value_as(setting)?),
+            Setting::ClientVersion => config.client_release = Some(client_release(cursor)?),
             Setting::Controllers => voters = Some(cursor.value_as::<usize>(setting)?),
             Setting::Placement => placement = Some(cursor.value(setting)?),
             Setting::Racks => config.racks = racks(cursor)?,
@@ -62,6 +64,12 @@ pub(super) fn read(cursor: &mut Cursor<'_>) -> Parsed<ClusterSetup> {
             settings.reject(*setting, Problem::NotInVersion(kafka))?;
         }
     }
+    if config.client.is_some_and(|client| client != ClientLibrary::Java) {
+        settings.reject(Setting::ClientVersion, Problem::ConflictsWith { other: "client" })?;
+    }
+    if config.client_release > kafka.client_release() {
+        settings.reject(Setting::ClientVersion, Problem::NotInVersion(kafka))?;
+    }
     if config.is_combined {
         let problem = Problem::ConflictsWith { other: "process.roles=broker,controller" };
         settings.reject(Setting::ControllerRacks, problem)?;
@@ -78,6 +86,13 @@ pub(super) fn read(cursor: &mut Cursor<'_>) -> Parsed<ClusterSetup> {
     Ok(ClusterSetup { voters, is_static, placement, config })
 }
 
+fn client_release(cursor: &mut Cursor<'_>) -> Parsed<Release> {
+    let range = Alternative::Name(format!("{} … {}", Release::OLDEST_CLIENT, Release::LATEST));
+    let too_old = cursor.unexpected(vec![range]).with_problem(Problem::OutOfRange);
+    let release = cursor.value_as(Setting::ClientVersion)?;
+    if release < Release::OLDEST_CLIENT { Err(too_old) } else { Ok(release) }
+}
+
 /// The version that the line chooses.
 fn kafka(version: &Settings, settings: &Pairs<Setting>) -> Parsed<Option<KafkaVersion>> {
     let (culprits, problem): (&[Setting], _) = match version.chosen_kafka() {
@@ -91,7 +106,7 @@ fn kafka(version: &Settings, settings: &Pairs<Setting>) -> Parsed<Option<KafkaVe
         Err(ChoiceError::NoSuchVersion(error)) => {
             (&[Setting::Metadata], Problem::NoSuchVersion(error))
         }
-        Err(ChoiceError::WithGeneration | ChoiceError::WithoutRelease) => (
+        Err(_) => (
             &[Setting::Kafka, Setting::Metadata, Setting::Elr, Setting::Finalized],
             Problem::ConflictsWith { other: "generation" },
         ),

@@ -133,6 +133,10 @@ impl<'t> Cursor<'t> {
         self.tokens.get(self.next)
     }
 
+    pub(crate) fn words_left(&self) -> impl Iterator<Item = &str> {
+        self.tokens[self.next..].iter().map(Token::text)
+    }
+
     /// The next token, if it is a word.
     pub(crate) fn peek_word(&self) -> Option<Spot<'t>> {
         self.word_at(self.next)
@@ -268,26 +272,47 @@ impl<'t> Cursor<'t> {
         self.number_in(spot, digits, Kind::Count)
     }
 
-    /// `500ms`, `30s`, `2min`
+    /// `500ms`, `30s`, `1.5h`
     pub(crate) fn duration(&mut self) -> Parsed<Millis> {
         self.duration_up_to(MOST_MS.into())
     }
 
     pub(crate) fn duration_up_to(&mut self, most: Millis) -> Parsed<Millis> {
+        self.micros_up_to(most, (1_000, "1ms, 2ms, …")).map(|micros| micros / 1_000)
+    }
+
+    /// Takes a time that can have fractions of a millisecond.
+    pub(crate) fn micros(&mut self) -> Parsed<u64> {
+        self.micros_up_to(MOST_MS.into(), (1, "1us, 2us, …"))
+    }
+
+    /// The time has to be a multiple of `step` microseconds.
+    fn micros_up_to(&mut self, most: Millis, (step, multiples): (u64, &str)) -> Parsed<u64> {
         let spot = self.word(Kind::Duration)?;
-        let digits = spot.text.trim_end_matches(|c: char| c.is_ascii_alphabetic());
-        let Some(unit) = unit_in_ms(&spot.text[digits.len()..]) else {
+        let digits = spot.text.trim_end_matches(|c: char| c.is_alphabetic());
+        let unit = match &spot.text[digits.len()..] {
+            "us" | "µs" | "μs" => Some(1),
+            unit => unit_in_ms(unit).map(|ms| 1_000 * u128::from(ms)),
+        };
+        let Some(unit) = unit else {
             let accepted = vec![Alternative::Kind(Kind::Duration)];
             return Err(self.fail_at(spot, Problem::Unexpected).accepting(accepted));
         };
-        let count = self.number_in(spot, digits, Kind::Duration)?;
-        let ms = Millis::from(count) * unit;
-        if most < ms {
+        let (whole, decimals) = digits.split_once('.').unwrap_or((digits, "0"));
+        let [whole, part] = [whole, decimals].map(|it| self.number_in(spot, it, Kind::Duration));
+        let (whole, part) = (u128::from(whole?) * unit, u128::from(part?) * unit);
+        let scale = u128::saturating_pow(10, decimals.len() as u32);
+        let micros = whole + part / scale;
+        if !part.is_multiple_of(scale) || !micros.is_multiple_of(step.into()) {
+            let accepted = vec![Alternative::Name(multiples.to_owned())];
+            return Err(self.fail_at(spot, Problem::OutOfRange).accepting(accepted));
+        }
+        if 1_000 * u128::from(most) < micros {
             let kind = if most < DAY { Kind::Duration } else { Kind::Days((most / DAY) as u32) };
             let accepted = vec![Alternative::Kind(kind)];
             return Err(self.fail_at(spot, Problem::OutOfRange).accepting(accepted));
         }
-        Ok(ms)
+        Ok(micros as u64)
     }
 
     /// `in hw,kip101`, `in kip101+`, `in ..kip279`, or nothing, which means all; then the line ends.

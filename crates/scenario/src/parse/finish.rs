@@ -128,7 +128,7 @@ fn too_wide(draft: &Draft<'_>, names: &mut Names) -> Option<ScenarioError> {
     names.topics_known = Known::InPart;
     let line = draft.topics.iter().find(|line| line.setup.name == topic.name)?;
     let problem = Problem::TooManyReplicas { most: REPLICAS_MAX as u32 };
-    let found = topic.replica_count().to_string();
+    let found = count.to_string();
     Some(ScenarioError::new(line.line, line.partitions_column, problem).found(Some(&found)))
 }
 

@@ -41,7 +41,7 @@ pub(crate) use notes::without_trailing_notes;
 use highwater_engine::command::{Command, ProducerCommand};
 use highwater_engine::config::ClusterConfig;
 use highwater_engine::config::{Controllers, Preload};
-use highwater_engine::group::GroupConfig;
+use highwater_engine::group::{CONSUMERS_MAX, GroupConfig, USUAL_CONSUMERS};
 
 use crate::error::{Alternative, Problem, ScenarioError};
 use crate::model::{Scenario, Statement};
@@ -243,6 +243,16 @@ impl ScenarioReader<'_> {
             ..Scenario::new(&draft.slug?.value, draft.cluster?.value)
         };
         scenario.set_timings(|setting| draft.timings.get(&setting).map(|given| given.value));
+        if let Some(given) = draft.timings.get(&Setting::DeliveryTimeout) {
+            let producer_timeouts = scenario.producer_timeouts();
+            let config = ClusterConfig { producer_timeouts, ..scenario.config.clone() };
+            let problem =
+                config.missed_delivery_timeout().map(|least| Problem::DeliveryTimeout { least });
+            let found = given.value.to_string();
+            self.errors.extend(
+                problem.map(|it| ScenarioError::new(given.line, 1, it).found(Some(&found))),
+            );
+        }
         if let Some(line) = user_actions {
             scenario.mark_user_actions_after(line);
         }
@@ -350,6 +360,13 @@ impl ScenarioReader<'_> {
         for (head, cursor) in script {
             self.errors.extend(additions::make_room(*head, cursor.clone(), &mut self.names).err());
             actions::make_room(*head, cursor.clone(), &mut self.names);
+            let is_rare = |word: &str| {
+                word.strip_prefix('g').and_then(|it| it.parse::<u32>().ok())
+                    > Some(USUAL_CONSUMERS.into())
+            };
+            if cursor.words_left().any(is_rare) {
+                self.names.config.room_for_consumers = CONSUMERS_MAX;
+            }
         }
         finish::references(draft, &mut self.names, self.errors)
     }

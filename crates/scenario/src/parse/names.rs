@@ -55,10 +55,17 @@ pub(crate) struct Names {
     pub(crate) aliases: Vec<Rc<str>>,
 }
 
+const MEMBERS: [&str; CONSUMERS_MAX as usize] = [
+    "g1", "g2", "g3", "g4", "g5", "g6", "g7", "g8", "g9", "g10", "g11", "g12", "g13", "g14", "g15",
+    "g16", "g17", "g18", "g19", "g20", "g21", "g22", "g23", "g24", "g25", "g26", "g27", "g28",
+    "g29", "g30", "g31", "g32",
+];
+
 impl Names {
     /// The release that the cluster has at this point of the script.
     pub(crate) fn kafka(&self) -> Option<KafkaVersion> {
-        self.finalized.or(self.config.named_release())
+        let kafka = self.finalized.or(self.config.named_release())?;
+        Some(self.config.client_release.map_or(kafka, |client| kafka.with_client(client)))
     }
 
     pub(crate) fn new() -> Names {
@@ -107,9 +114,8 @@ impl Names {
 
     /// A consumer of the group, `g2`.
     pub(crate) fn member(&self, cursor: &mut Cursor<'_>) -> Parsed<u8> {
-        let names = ["g1", "g2", "g3", "g4", "g5", "g6", "g7", "g8"];
-        let known = if self.has_group { usize::from(CONSUMERS_MAX) } else { 0 };
-        let names: Vec<(&str, u8)> = names.into_iter().zip(1..).take(known).collect();
+        let known = if self.has_group { usize::from(self.config.room_for_consumers) } else { 0 };
+        let names: Vec<(&str, u8)> = MEMBERS.into_iter().zip(1..).take(known).collect();
         cursor.choice(&names)
     }
 

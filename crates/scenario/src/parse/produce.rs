@@ -2,7 +2,9 @@
 
 use highwater_engine::capacity::WRITE_RATE_MAX;
 use highwater_engine::command::{Command, Produce, RecordKey};
-use highwater_engine::traffic::{Partitioning, Producers, RECORD_RATE_MAX, Traffic, TrafficPlan};
+use highwater_engine::traffic::{
+    Partitioning, Producers, RECORD_RATE_MAX, RECORD_SIZE_MAX, Traffic, TrafficPlan,
+};
 use highwater_input::units::exact_size;
 use highwater_protocol::buffer::BUFFER_MEMORY;
 use highwater_protocol::produce::Acks;
@@ -13,7 +15,7 @@ use super::cursor::{Cursor, Parsed, whole_number};
 use super::finish::record_name;
 use super::names::{Known, Names};
 use crate::error::{Alternative, Kind, Problem};
-use crate::settings::{MOST_RETRIES, Setting, default_retries};
+use crate::settings::{MOST_RETRIES, Setting};
 
 pub(super) const PRODUCE_OPTIONS: &[Alternative] = &[
     Alternative::Kind(Kind::Count),
@@ -88,15 +90,13 @@ pub(crate) fn produce(cursor: &mut Cursor<'_>, names: &mut Names) -> Parsed<Comm
     let count = count.unwrap_or(1);
     let name = names.add_batch(cursor, spot, count)?;
     names.batches_known = known;
-    let client = names.client.map(|client| client.defaults());
+    let default_acks = names.config.producer_defaults(names.client).acks;
     let produce = Produce {
         name,
         count,
         partition,
-        acks: acks
-            .or(client.map(|it| it.acks).filter(|_| transaction.is_none()))
-            .unwrap_or(Acks::All),
-        retries: retries.or(client.map(default_retries)).unwrap_or(0),
+        acks: acks.unwrap_or(if transaction.is_some() { Acks::All } else { default_acks }),
+        retries,
         at,
         transaction: transaction.map(|spot| names.begun_transaction(spot)),
         key: key.map(|spot| RecordKey { name: spot.text.into(), is_tombstone }),
@@ -116,7 +116,9 @@ pub(super) fn traffic(cursor: &mut Cursor<'_>, names: &Names) -> Parsed<Command>
     let (mut count, mut batch_size, mut record_size) = (None, None, None);
     // Kafka's producer fails every write if a record or a batch does not fit into its buffer.
     let memory = names.config.producer_buffer.memory.unwrap_or(BUFFER_MEMORY);
-    let largest = memory.min(Producers::BATCH_SIZE_MAX.into());
+    let up_to = |cursor: &mut Cursor<'_>, limits: &[(u64, &str)]| {
+        size_up_to(cursor, limits.iter().fold((memory, "buffer.memory"), |a, b| a.min(*b)))
+    };
     loop {
         if target.is_none() && cursor.takes_word("to") {
             target = Some(cursor.word(Kind::Partition)?);
@@ -125,19 +127,19 @@ pub(super) fn traffic(cursor: &mut Cursor<'_>, names: &Names) -> Parsed<Command>
             keys = Some(Partitioning::Keys(cursor.number(1, Partitioning::KEYS_MAX)?));
         } else if count.is_none() && cursor.takes_word("producers") {
             cursor.equals()?;
-            count = Some(cursor.number(1, Producers::COUNT_MAX)?);
+            count = Some(if cursor.takes_word("unlimited") {
+                Producers::UNLIMITED.count
+            } else {
+                cursor.number(1, Producers::COUNT_MAX)?
+            });
         } else if batch_size.is_none() && cursor.takes_word("batch.size") {
             cursor.equals()?;
-            batch_size = Some(size_up_to(cursor, largest, "buffer.memory")?);
+            batch_size = Some(up_to(cursor, &[(Producers::BATCH_SIZE_MAX.into(), "")])?);
         } else if record_size.is_none() && cursor.takes_word("record.size") {
             cursor.equals()?;
             // Traffic has at least one record a second, and no more than the highest rate in bytes.
             let most = bytes.unwrap_or(WRITE_RATE_MAX / u64::from(rate));
-            record_size = Some(if most < largest {
-                size_up_to(cursor, most, "traffic")?
-            } else {
-                size_up_to(cursor, largest, "buffer.memory")?
-            });
+            record_size = Some(up_to(cursor, &[(RECORD_SIZE_MAX.into(), ""), (most, "traffic")])?);
         } else if acks.is_none() && cursor.takes_word("acks") {
             cursor.equals()?;
             acks = Some(cursor.value_as(Setting::Acks)?);
@@ -152,7 +154,7 @@ pub(super) fn traffic(cursor: &mut Cursor<'_>, names: &Names) -> Parsed<Command>
             break;
         }
     }
-    if batch_size.is_some() && count.is_none() {
+    if batch_size.is_some() && count.is_none_or(|count| count > Producers::COUNT_MAX) {
         return Err(cursor.unexpected(vec![Alternative::Word("producers")]));
     }
     let batch_size = batch_size.unwrap_or(Producers::BATCH_SIZE);
@@ -168,7 +170,7 @@ pub(super) fn traffic(cursor: &mut Cursor<'_>, names: &Names) -> Parsed<Command>
             }
         },
     };
-    let acks = acks.or(names.client.map(|client| client.defaults().acks)).unwrap_or(Acks::All);
+    let acks = acks.unwrap_or(names.config.producer_defaults(names.client).acks);
     Ok(TrafficPlan {
         traffic: Traffic { partition, rate, acks },
         retries,
@@ -180,10 +182,10 @@ pub(super) fn traffic(cursor: &mut Cursor<'_>, names: &Names) -> Parsed<Command>
     .into())
 }
 
-/// The error names what has set the limit, unless that is the largest batch.
-fn size_up_to(cursor: &mut Cursor<'_>, most: u64, limited_by: &str) -> Parsed<u32> {
+/// The error names the setting that limits the size, if one does.
+fn size_up_to(cursor: &mut Cursor<'_>, (most, limited_by): (u64, &str)) -> Parsed<u32> {
     let mut range = format!("1B … {}", exact_size(most));
-    if most < Producers::BATCH_SIZE_MAX.into() {
+    if !limited_by.is_empty() {
         range = format!("{range} ({limited_by})");
     }
     let wrong = cursor.unexpected(vec![Alternative::Name(range)]);

@@ -7,9 +7,9 @@ use crate::error::{Alternative, Problem, ScenarioError};
 use crate::settings::{Encoded, Kind, Setting, Settings};
 
 impl Cursor<'_> {
-    /// Takes a value of a setting that fits 32 bits.
+    /// Takes a value of a setting, of at most 32 bits.
     pub(super) fn value(&mut self, setting: Setting) -> Parsed<u32> {
-        self.long_value(setting).map(Encoded::decode_long)
+        self.long_value(setting).map(|value| value.try_into().unwrap_or(u32::MAX))
     }
 
     /// Takes a value of any setting. A list other than `cleanup.policy` is read by its statement instead.
@@ -27,6 +27,7 @@ impl Cursor<'_> {
             }),
             Kind::Number(least, most) => self.number(least, most),
             Kind::Duration => self.duration().map(Encoded::encode),
+            Kind::Micros => self.micros().map(Encoded::encode),
             Kind::Generation => self.generation().map(Encoded::encode),
             kind @ (Kind::Boolean | Kind::Words(_) | Kind::Release | Kind::List(_)) => {
                 let spelled = self.peek_word().filter(|spot| !kind.words().contains(&spot.text));

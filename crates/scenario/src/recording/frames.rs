@@ -36,6 +36,9 @@ pub enum FrameCause {
     /// Time was skipped, in which only bytes moved.
     #[doc(hidden)]
     Skip,
+    /// A load was divided before the command that follows.
+    #[doc(hidden)]
+    Prepare(Rc<Command>),
 }
 
 #[derive(Clone)]
@@ -124,7 +127,9 @@ impl Frames {
         let least = match cause {
             // A reader who did something stops there, even if nothing came of it at once.
             FrameCause::Command(_) => Weight::Meaningful,
-            FrameCause::Step | FrameCause::Time | FrameCause::Skip => Weight::Detail,
+            FrameCause::Step | FrameCause::Time | FrameCause::Skip | FrameCause::Prepare(_) => {
+                Weight::Detail
+            }
         };
         let weight = events.iter().map(|event| event.fact.weight()).fold(least, Ord::max);
         let frame = Frame { at: state.now(), events: start..end, weight, cause, work };

@@ -11,8 +11,8 @@ use crate::timeline::Place;
 /// How long a cluster gets to become quiet, from the end of its last copy or log recovery.
 const SETTLE_MS_MAX: Millis = 60_000;
 
-/// A run without sizes skips time only in waits that end later than this.
-const STEPPED_WITHOUT_SIZES: Millis = 2 * 3_600_000;
+/// A run without sizes skips time only in waits that end later than this, unless it is a long run.
+pub(crate) const STEPPED_WITHOUT_SIZES: Millis = 2 * 3_600_000;
 
 /// Within this time every idle follower gets a fetch response, with the default `replica.fetch.wait.max.ms`.
 const FETCH_ROUND_MS: Millis = 1_000;
@@ -63,8 +63,12 @@ impl Recording {
         }
     }
 
+    /// In an overloaded cluster one copy follows the other, so the run does not wait for them.
     fn is_rebuilding(&self) -> bool {
-        self.head.has_sizes() && self.head.now() < RUN_MAX && self.head.is_rebuilding()
+        self.head.has_sizes()
+            && self.head.now() < RUN_MAX
+            && self.head.is_rebuilding()
+            && !self.head.active().lacks_capacity()
     }
 
     /// Steps up to a place, as long as the run is live.
@@ -79,8 +83,11 @@ impl Recording {
     /// Lets so much time pass, with what happens in it.
     pub(crate) fn go_on(&mut self, ms: Millis) {
         let until = self.head.now().saturating_add(ms);
-        let skips_idle_time = until > STEPPED_WITHOUT_SIZES && !self.head.has_sizes();
-        let idle_from = self.head.now() + SETTLE_MS_MAX;
+        let saves_steps = self.source().config().saves_steps();
+        let skips_idle_time =
+            (saves_steps || until > STEPPED_WITHOUT_SIZES) && !self.head.has_sizes();
+        let idle_from =
+            self.head.now() + if saves_steps { 2 * FETCH_ROUND_MS } else { SETTLE_MS_MAX };
         while !self.is_full() && self.head.next_at().is_some_and(|at| at <= until) {
             let is_idle = skips_idle_time && idle_from <= self.head.now();
             match is_idle.then(|| self.head.idle_time(until)).flatten() {

@@ -95,6 +95,16 @@ pub(crate) struct Played {
 }
 
 impl Played {
+    /// Whether time has passed since the last command.
+    pub(crate) fn ends_with_wait(&self) -> bool {
+        let last = self.executed.iter().rev().find_map(|executed| match executed.action {
+            Action::Wait(_) | Action::Until(_) => Some(true),
+            Action::Command(_) | Action::Reconfigure(_) => Some(false),
+            _ => None,
+        });
+        last == Some(true)
+    }
+
     /// Whether every wait and expectation so far has held.
     pub(crate) fn is_as_expected(&self) -> bool {
         !self.deviations.iter().any(Deviation::is_fallback)

@@ -5,7 +5,7 @@ use std::rc::Rc;
 use highwater_engine::Cluster;
 use highwater_engine::application::{ApplicationCommand, Safeguard, TopicChange};
 use highwater_engine::command::{Command, ProducerCommand};
-use highwater_engine::config::{ClusterConfig, TopicConfig};
+use highwater_engine::config::{ClusterConfig, ProducerTimeouts, TopicConfig};
 use highwater_engine::group::GroupConfig;
 use highwater_engine::start::ConfigError;
 use highwater_protocol::client_library::ClientLibrary;
@@ -14,10 +14,10 @@ use highwater_protocol::control::random::MockRandom;
 use highwater_protocol::control::topics::{CreatableTopic, TopicSurroundings, create_topic};
 use highwater_protocol::lag::Millis;
 use highwater_protocol::log_config::LogSetting;
-use highwater_protocol::produce::Acks;
 use highwater_protocol::{BrokerEpoch, BrokerId, BrokerList, BrokerSet};
 
-use super::{Encoded, Field, MOST_MS, Setting, Settings, default_retries};
+use super::row::Fallback;
+use super::{Encoded, Field, MOST_MS, Setting, Settings};
 use crate::budget::REPLICAS_MAX;
 use crate::model::Scenario;
 use crate::script::{Action, OFFSETS_TOPIC, TopicSetup, round_robin};
@@ -43,8 +43,18 @@ impl Scenario {
             Field::Other if setting == Setting::MaxPollRecords => {
                 config.group.map(|_| config.poll_limit(&None))
             }
-            Field::Config(..)
-            | Field::Log(_)
+            _ if setting == Setting::Linger => Some(config.linger().encode()),
+            _ if setting == Setting::RequestTimeout => {
+                Some(config.request_timeout(config.client).encode())
+            }
+            _ if setting == Setting::DeliveryTimeout => {
+                config.delivery_timeout(config.client).map(Encoded::encode)
+            }
+            Field::Config(get, _) => match (get(&config), setting.row().fallback) {
+                (None, Fallback::Release(default)) => Some(default(config.kafka)),
+                (value, _) => value.map(|value| value.try_into().unwrap_or(u32::MAX)),
+            },
+            Field::Log(_)
             | Field::Limit(_)
             | Field::Timing(..)
             | Field::Topic(..)
@@ -58,7 +68,7 @@ impl Scenario {
             .with_replication_factor(topic.and_then(count))
             .with_min_insync_replicas(topic.map(|topic| topic.min_insync_replicas))
             .with_unclean(topic.map(|topic| config.unclean(topic)))
-            .with_acks(Some(config.client.map_or(Acks::All, |client| client.defaults().acks)));
+            .with_acks(Some(config.producer_defaults(config.client).acks));
         settings.over(&own).with_kafka(settings.kafka(self))
     }
 
@@ -105,6 +115,8 @@ impl Settings {
         for (setting, value) in self.iter() {
             if let Field::Cluster(_, set) = setting.row().field {
                 set(&mut config, value);
+            } else if let Field::Config(_, set) = setting.row().field {
+                set(&mut config, value.into());
             } else if let (Field::Mirror(_, set), Some(mut mirror)) =
                 (setting.row().field, config.mirror)
             {
@@ -125,7 +137,7 @@ impl Settings {
         if scenario.is_own_cluster && !config.capacity.preloads.is_empty() {
             config.capacity.has_read_preloads = true;
         }
-        if scenario.limits_slow_traffic() {
+        if scenario.sizes_all_traffic() {
             config.capacity.sizes_all_traffic = true;
         }
         if scenario.kept_timings.contains(&Setting::NetworkDelay) && scenario.has_sizes() {
@@ -163,10 +175,14 @@ impl Settings {
         if let Some(records) = self.get(Setting::MaxPollRecords) {
             config.max_poll_records.insert(None, records);
         }
-        if self.client().is_some() || scenario.names_client() {
-            config.client = self.client().or(config.client);
-            config.producer_timeouts = scenario.producer_timeouts();
-        }
+        config.client = self.client().or(config.client);
+        let (own, given) =
+            (scenario.producer_timeouts(), |setting| self.get(setting).map(Millis::from));
+        config.producer_timeouts = ProducerTimeouts {
+            request: given(Setting::RequestTimeout).or(own.request),
+            delivery: given(Setting::DeliveryTimeout).or(own.delivery),
+            ..own
+        };
         config
     }
 
@@ -222,7 +238,8 @@ impl Settings {
         let partitions: usize = scenario.topics.iter().map(|topic| topic.assignments.len()).sum();
         let most = (REPLICAS_MAX / partitions.max(1)).min(usize::from(u8::MAX)) as u8;
         let factor = self.replication_factor().map(|wanted| wanted.min(most));
-        ClusterConfig {
+        let rest = self.without_topics(scenario);
+        let mut config = ClusterConfig {
             topics: scenario
                 .topics
                 .iter()
@@ -241,9 +258,13 @@ impl Settings {
             brokers,
             timings,
             placement_seed: random.0,
-            group: scenario.config.group.map(|group| self.group(group)),
-            ..self.without_topics(scenario)
+            group: scenario.config.group.map(|group| rest.with_default_commit(self.group(group))),
+            ..rest
+        };
+        if scenario.needs_long_run(&config) {
+            scenario.make_long_run(&mut config);
         }
+        config
     }
 
     fn topic(
@@ -326,7 +347,7 @@ impl Settings {
                 // A transaction is always written with acks=all.
                 produce.acks =
                     acks.filter(|_| produce.transaction.is_none()).unwrap_or(produce.acks);
-                produce.retries = client.map_or(produce.retries, default_retries);
+                produce.retries = produce.retries.filter(|_| client.is_none());
                 Some(Command::Produce(produce))
             }
             _ if let Some(mut plan) = command.traffic_plan() => {

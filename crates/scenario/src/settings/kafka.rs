@@ -5,12 +5,14 @@ use std::fmt;
 use highwater_engine::group::GroupConfig;
 use highwater_protocol::KafkaVersion;
 use highwater_protocol::group::GroupProtocol;
+use highwater_protocol::lag::Millis;
 use highwater_protocol::version::{LevelError, MetadataMode, Release, VersionError};
 
 use super::{Encoded, Setting, Settings};
+use crate::error::Problem;
 use crate::model::Scenario;
 
-/// Why settings choose no version.
+/// Why settings don't go together.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum ChoiceError {
     /// Kafka has no such version.
@@ -19,6 +21,8 @@ pub enum ChoiceError {
     WithGeneration,
     /// A mode or ELR is given for a scenario that names a generation.
     WithoutRelease,
+    /// `delivery.timeout.ms` is below this sum of `linger.ms` and `request.timeout.ms`.
+    DeliveryTimeout(Millis),
 }
 
 impl ChoiceError {
@@ -32,6 +36,7 @@ impl ChoiceError {
                 matches!(error, VersionError::Level(_)) == (setting == Setting::Finalized)
             }
             ChoiceError::WithGeneration | ChoiceError::WithoutRelease => true,
+            ChoiceError::DeliveryTimeout(_) => false,
         }
     }
 }
@@ -110,6 +115,19 @@ impl Settings {
         settings.chosen_kafka()?.ok_or(ChoiceError::WithoutRelease)
     }
 
+    /// As [`Settings::checked_kafka`], and the producer has to start with the timeouts that these settings give.
+    ///
+    /// # Errors
+    /// What does not go together.
+    pub fn checked(&self, scenario: &Scenario) -> Result<KafkaVersion, ChoiceError> {
+        let kafka = self.checked_kafka(scenario)?;
+        let gives_timeouts = self.iter().any(|(setting, _)| setting.is_of_producer());
+        match gives_timeouts.then(|| self.config(scenario).missed_delivery_timeout()).flatten() {
+            Some(least) => Err(ChoiceError::DeliveryTimeout(least)),
+            None => Ok(kafka),
+        }
+    }
+
     /// The version that these settings choose by themselves, if they name a generation or a release.
     ///
     /// # Errors
@@ -150,8 +168,9 @@ impl Settings {
     /// The settings of a scenario's group that the chosen release lacks, each as `name=value`.
     #[must_use]
     pub fn unsupported(&self, scenario: &Scenario) -> Vec<String> {
-        let kafka = self.kafka(scenario);
-        let group = self.config(scenario).group.filter(|_| kafka.release().is_some());
+        let config = self.config(scenario);
+        let kafka = config.kafka_with_clients();
+        let group = config.group.filter(|_| kafka.release().is_some());
         let settings = group.iter().flat_map(|group| unsupported_in_group(group, kafka));
         let text = |setting: Setting| {
             let value = scenario.effective_settings(self).get(setting)?;
@@ -257,6 +276,7 @@ impl fmt::Display for ChoiceError {
             ChoiceError::WithGeneration => f.write_str(
                 "`generation` can't be combined with `kafka`, `finalized`, `metadata` or `elr`",
             ),
+            &ChoiceError::DeliveryTimeout(least) => Problem::DeliveryTimeout { least }.fmt(f),
             ChoiceError::WithoutRelease => {
                 f.write_str("`finalized`, `metadata` and `elr` need a release, such as `kafka` 3.9")
             }

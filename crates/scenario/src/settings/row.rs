@@ -73,6 +73,8 @@ pub enum Kind {
     Number(u32, u32),
     /// A time with its unit, held in ms.
     Duration,
+    /// The same, held in microseconds.
+    Micros,
     /// `false` or `true`.
     Boolean,
     /// One of these words.
@@ -150,6 +152,7 @@ impl Kind {
             Kind::Release => Release::NAMES.to_vec(),
             Kind::Number(..)
             | Kind::Duration
+            | Kind::Micros
             | Kind::List(_)
             | Kind::Long(_)
             | Kind::Bytes(_)

@@ -6,10 +6,12 @@ use highwater_engine::application::Safeguard;
 use highwater_engine::capacity::Limit;
 use highwater_engine::config::LOG_DIRS_MAX;
 use highwater_engine::consumer::LogEdge;
+use highwater_engine::group::{CONSUMERS_MAX, CommitTime};
 use highwater_engine::ledger::RECORDS_MAX;
 use highwater_protocol::KafkaVersion;
 use highwater_protocol::bandwidth::{self, FETCH_MAX};
-use highwater_protocol::buffer::{BUFFER_MEMORY, MAX_BLOCK};
+use highwater_protocol::batching::LINGER;
+use highwater_protocol::buffer::{BUFFER_MEMORY, MAX_BLOCK, RESEND_AFTER};
 use highwater_protocol::client_library::ClientLibrary;
 use highwater_protocol::group::POLL_RECORDS_MAX;
 use highwater_protocol::internal_topics::{
@@ -151,6 +153,7 @@ settings! {
     AutoLeaderRebalance: cluster("auto.leader.rebalance.enable", Boolean, field!(Cluster.auto_leader_rebalance))
         .only_in(KafkaVersion::has_preferred_task);
     Client: cluster("client", Words(&ClientLibrary::NAMES), Field::Other).compared().flag("client").option("client");
+    ClientVersion: cluster("client.version", Kind::Release, Field::Other).only_in(|kafka| kafka.release().is_some());
     FastForward: cluster("fast.forward", Words(&["full", "basic", "off"]), field!(Cluster.capacity.fast_forward))
         .in_link("fast.forward");
     Placement: cluster("placement", Number(0, 1_000_000), Field::Other);
@@ -196,13 +199,19 @@ settings! {
     BrokerHeartbeatInterval: timing!("broker.heartbeat.interval.ms", heartbeat_interval)
         .only_in(|kafka| kafka.release().is_none() || !kafka.uses_zookeeper());
     BrokerSessionTimeout: timing!("broker.session.timeout.ms", session_timeout).other_name("zookeeper.session.timeout.ms");
-    RequestTimeout: timing!("request.timeout.ms", request_timeout);
+    RequestTimeout: timing!("request.timeout.ms", request_timeout).compared();
     RetryBackoff: timing!("retry.backoff.ms", retry_backoff);
-    DeliveryTimeout: timing!("delivery.timeout.ms", delivery_timeout);
+    DeliveryTimeout: timing!("delivery.timeout.ms", delivery_timeout).compared();
+    Linger: config("linger.ms", Number(0, MOST_MS), field!(Config.producer_buffer.linger?))
+        .default(Release(|kafka| if kafka.lingers_by_default() { LINGER.encode() } else { 0 })).compared();
     BufferMemory: config("buffer.memory", Bytes(16_384), field!(Config.producer_buffer.memory?))
         .default(Release(|_| BUFFER_MEMORY.encode()));
-    MaxBlock: config("max.block.ms", MS_OR_ZERO, field!(Config.producer_buffer.max_block?))
-        .default(Release(|_| MAX_BLOCK.encode()));
+    MaxBlock: config("max.block.ms", Long(0), field!(Config.producer_buffer.max_block?))
+        .default(Release(|_| MAX_BLOCK.encode())).compared();
+    SendMode: config("send", Words(&["async", "sync", "resend"]), field!(Config.producer_buffer.mode)).compared();
+    ResendAfter: config("resend.after.ms", MS, field!(Config.producer_buffer.resend_after?))
+        .default(Release(|_| RESEND_AFTER.encode())).compared();
+    SourceWaits: config("source.waits", Boolean, field!(Config.producer_buffer.source_waits)).compared();
     MetadataRecovery: config("metadata.recovery.strategy", Words(&["none", "rebootstrap"]), field!(Config.producer_buffer.rebootstraps?))
         .default(Release(|kafka| kafka.rebootstraps_by_default().encode())).only_in(KafkaVersion::has_rebootstrap);
     TransactionTimeout: timing!("transaction.timeout.ms", transaction_timeout);
@@ -244,9 +253,9 @@ settings! {
     ConsumerSessionTimeout: config("group.consumer.session.timeout.ms", MS, field!(Config.broker_settings.consumer_session_timeout?))
         .default(Release(|_| CONSUMER_SESSION_TIMEOUT.encode())).only_in(|kafka| kafka.finalize(None).unwrap_or(kafka).has_group_shares());
 
-    Consumers: group("consumers", Words(&["0", "1", "2", "3", "4", "5", "6", "7", "8"]), field!(Group.consumers))
-        .compared();
-    Commit: group("commit", Words(&["after", "before", "auto"]), field!(Group.commit)).compared();
+    Consumers: group("consumers", Number(0, CONSUMERS_MAX as u32), field!(Group.consumers)).compared();
+    Commit: group("commit", Words(&["after", "before", "auto"]), field!(Group.commit?))
+        .default(Release(|kafka| if kafka.release().is_some() { CommitTime::Auto } else { CommitTime::After }.encode())).compared();
     StaticMembership: group("static", Boolean, field!(Group.is_static)).compared();
     Assignor: group("partition.assignment.strategy", Words(&["range", "sticky", "cooperative-sticky"]), field!(Group.assignor))
         .compared();
@@ -259,7 +268,10 @@ settings! {
     )).compared();
     GroupProtocol: group("group.protocol", Words(&["classic", "consumer"]), field!(Group.protocol)).compared();
     DeadLetter: group("dead-letter", Boolean, field!(Group.poison.is_put_aside)).compared();
-    ProcessingTime: group("each", Duration, field!(Group.each));
+    ProcessingTime: group("each", Kind::Micros, Field::Group(
+        |group| Some((1_000 * group.each + u64::from(group.each_micros)).encode()),
+        |group, micros| (group.each, group.each_micros) = ((micros / 1_000).into(), (micros % 1_000) as u16),
+    ));
     FirstProcessingTime: group("first", Duration, field!(Group.first?));
     Workers: group("workers", Number(1, 100), field!(Group.workers));
     Queue: group("queue", Number(1, MOST_QUEUED), field!(Group.queue?));

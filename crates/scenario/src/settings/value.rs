@@ -7,6 +7,7 @@ use highwater_engine::config::Timings;
 use highwater_engine::group::{CommitTime, GroupConfig};
 use highwater_engine::mirror::{MirrorConfig, Site};
 use highwater_input::units::{exact_size, parse_size};
+use highwater_protocol::buffer::SendMode;
 use highwater_protocol::client_library::ClientLibrary;
 use highwater_protocol::control::UncleanElection;
 use highwater_protocol::group::GroupProtocol;
@@ -87,6 +88,7 @@ choices! {
     Acks: [Acks::All, Acks::Leader, Acks::None];
     CommitTime: [CommitTime::After, CommitTime::Before, CommitTime::Auto];
     Assignor: [Assignor::Range, Assignor::Sticky, Assignor::CooperativeSticky];
+    SendMode: [SendMode::Async, SendMode::Sync, SendMode::Resend];
     Site: Site::ALL;
     FastForward: [FastForward::Full, FastForward::Basic, FastForward::Off];
     Isolation: [Isolation::ReadUncommitted, Isolation::ReadCommitted];
@@ -111,6 +113,10 @@ impl Row {
         match self.kind.words().get(value as usize) {
             Some(word) => (*word).to_owned(),
             None if self.kind == Kind::Duration => duration(value.into()),
+            None if self.kind == Kind::Micros && value.is_multiple_of(1_000) => {
+                duration((value / 1_000).into())
+            }
+            None if self.kind == Kind::Micros => format!("{value}us"),
             None if matches!(self.kind, Kind::SocketBuffer(..)) => value.cast_signed().to_string(),
             None => value.to_string(),
         }
@@ -144,6 +150,8 @@ impl Row {
             Kind::Number(least, most) => {
                 return text.parse().ok().filter(|number| (least..=most).contains(number));
             }
+            // Seven weeks are as good as any longer time.
+            Kind::Long(_) => return text.parse::<u64>().ok().map(Encoded::encode),
             Kind::Boolean => self.link_booleans.to_vec(),
             Kind::Release => return self.read_word(text),
             kind => kind.words(),

@@ -3,6 +3,7 @@
 use std::rc::Rc;
 
 use highwater_engine::start::ConfigError;
+use highwater_protocol::lag::Millis;
 
 use super::Timeline;
 use crate::branches::{BranchId, Branches};
@@ -68,6 +69,13 @@ impl Timeline {
         self.last_clusters().has_sizes() || self.last().node_time() < self.last().now()
     }
 
+    /// The end of each skip after which a copy or a log recovery was still in progress.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn skips_in_rebuilds(&self) -> &[Millis] {
+        &self.recording().skips_in_rebuilds
+    }
+
     /// The limit that has ended the selected branch, and what used it.
     #[doc(hidden)]
     #[must_use]
@@ -113,15 +121,16 @@ impl Timeline {
             let played = run::play(scenario, &settings, fit, &mut recording);
             Ok((recording, played))
         };
-        let first = if scenario.exceeds_record_limit() { None } else { Some(attempt(&scenario)?) };
-        let (mut recording, played) = match first {
-            Some((recording, played)) if !can_be_shorter(&recording, &played.end) => {
-                (recording, played)
-            }
-            _ => attempt(&scenario.as_long_run())?,
-        };
+        let (mut recording, mut played) = attempt(&scenario)?;
+        if can_be_shorter(&recording, &played.end) {
+            (recording, played) = attempt(&scenario.as_long_run())?;
+        }
         let script_duration = recording.head().now();
-        recording.settle(None);
+        // An overloaded cluster never becomes quiet.
+        if !(played.ends_with_wait() && recording.head().active().lacks_capacity()) {
+            recording.settle(None);
+        }
+        recording.write_due_records();
         let end = recording.len();
         Ok(Timeline {
             scenario,

@@ -78,7 +78,8 @@ fn a_round_trip_limits_a_mirror_unless_its_buffer_is_large() {
     });
     assert_near(default.missing_bytes, (2 * MB - 5 * 65_536) * 36_000, 1);
     assert_near(default.missing_time, default.missing_bytes * 1_000 / (2 * MB), 1);
-    assert!((1_000..=2_000).contains(&large.missing_time), "{large:?}");
+    // One round trip to MirrorMaker.
+    assert_eq!(large.missing_time, 220, "{large:?}");
 }
 
 #[test]
@@ -112,7 +113,7 @@ fn a_month_takes_about_as_many_steps_as_a_week() {
 
 #[test]
 fn a_step_costs_the_same_after_many_commits() {
-    let run = play("brokers=3;topic t rf=3;group consumers=1;traffic 5/s;wait 10min");
+    let run = play("brokers=3;topic t rf=3;group consumers=1 commit=after;traffic 5/s;wait 10min");
     assert!(run.last().ledger().commit_count() > 2_900);
     assert_eq!(budget::step(run.last()), budget::step(&run.state_at(1)));
 }
@@ -180,7 +181,7 @@ fn a_mirror_keeps_copying_its_backlog_after_a_failover() {
 #[test]
 fn the_writes_of_a_long_outage_are_rejected() {
     assert_near(
-        bytes(&play("brokers=3 metadata.recovery.strategy=none;topic t rf=3;traffic 1MB/s;wait 1min;stop all crash;wait 1h"))
+        bytes(&play("brokers=3 metadata.recovery.strategy=none;topic t rf=3;traffic 1MB/s producers=unlimited;wait 1min;stop all crash;wait 1h"))
             .rejected,
         3_480 * MB,
         1,

@@ -23,7 +23,7 @@ fn a_missing_or_ambiguous_unit_is_an_error_at_its_place() {
             "preload name=old size=",
             &["500", "500G", "500Gb", "500gb", "0B", "-1GB", "1GB/s", "2000TB"][..],
         ),
-        ("traffic ", &["5MB", "5Mb/s", "5M/s", "5Mbps", "0B/s", "11GB/s"]),
+        ("traffic ", &["5MB", "5Mb/s", "5M/s", "5Mbps", "0B/s", "51GB/s"]),
         ("throttle 0 ", &["2000000", "2MB", "2mb/s"]),
         ("disk-size 0 ", &["100", "1MB/s"]),
     ] {

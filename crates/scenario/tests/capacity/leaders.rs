@@ -35,7 +35,7 @@ fn a_leader_appends_its_capacity_under_any_acks_and_every_byte_is_counted() {
 fn the_first_second_of_a_burst_is_limited_too() {
     let run =
         play("brokers=1 network.speed=500kB/s; topic t rf=1; traffic 10MB/s acks=1; wait 9500ms");
-    assert_near(run.last().hosts().disk_used(BrokerId(0)), 5 * MB, 1);
+    assert_near(run.last().hosts().disk_used(BrokerId(0)), 4_500_000, 1);
 }
 
 #[test]
@@ -54,7 +54,7 @@ fn a_partition_with_few_writes_keeps_its_rate_and_leaves_the_rest_to_the_others(
 #[test]
 fn a_slow_follower_does_not_slow_down_a_saturated_leader_with_acks_1() {
     let run = play(
-        "brokers=3; topic t rf=3; disk-speed 0 10MB/s; network-speed 2 1MB/s
+        "brokers=3;set network.delay.ms=1; topic t rf=3; disk-speed 0 10MB/s; network-speed 2 1MB/s
         traffic 20MB/s producers=1 acks=1; wait 100s; expect isr = 0,1",
     );
     assert_near(bytes(&run).acknowledged, GB, 2);
@@ -62,7 +62,9 @@ fn a_slow_follower_does_not_slow_down_a_saturated_leader_with_acks_1() {
 
 #[test]
 fn writes_with_acks_0_succeed_while_others_expire() {
-    let run = play("brokers=1 network.speed=10MB/s; topic t rf=1; traffic 20MB/s acks=0; wait 1h");
+    let run = play(
+        "brokers=1 network.speed=10MB/s; topic t rf=1; traffic 20MB/s acks=0 producers=unlimited; wait 1h",
+    );
     assert_eq!(run.outcome().without_writes, 0);
     assert_near(bytes(&run).acknowledged, 36 * GB, 1);
     assert_near(bytes(&run).slowed.expect("the leader is saturated").expired, 33_600 * MB, 1);
@@ -71,8 +73,8 @@ fn writes_with_acks_0_succeed_while_others_expire() {
 #[test]
 fn a_peak_is_buffered_and_delivered_afterwards() {
     let run = play(
-        "brokers=3 disk.speed=10MB/s; topic t rf=3; traffic 20MB/s acks=1; wait 1min
-        traffic 5MB/s acks=1; wait 1h",
+        "brokers=3 disk.speed=10MB/s; topic t rf=3; traffic 20MB/s acks=1 producers=unlimited; wait 1min
+        traffic 5MB/s acks=1 producers=unlimited; wait 1h",
     );
     assert!(run.events().any(|event| matches!(event.fact, Fact::ProducersCaughtUp { .. })));
     assert_near(bytes(&run).acknowledged, 19_200 * MB, 1);

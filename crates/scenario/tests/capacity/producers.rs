@@ -7,7 +7,7 @@ use highwater_scenario::outcome::SlowedWrites;
 
 use super::{MB, assert_near, bytes, play, script_end, text};
 
-const START: &str = "brokers=3; topic t rf=3 min.insync.replicas=2";
+const START: &str = "brokers=3;set network.delay.ms=1; topic t rf=3 min.insync.replicas=2";
 const HALF: &str = "network-speed 2 500kB/s";
 const TENTH: &str = "network-speed 2 100kB/s";
 
@@ -56,7 +56,8 @@ fn a_full_buffer_blocks_the_application_for_days() {
     let run = play(&format!("{START}; {HALF}; traffic 1MB/s producers=1; wait 72h"));
     assert!(!changes_isr(&run));
     assert_near(run.outcome().ack_latency_p50.unwrap(), 68_000, 5);
-    assert_near(slowed(&run).never_sent, 129_600 * MB, 1);
+    // The follower gets 493 kB/s, because each of its fetches also takes a round trip.
+    assert_near(slowed(&run).never_sent, 131_400 * MB, 1);
     assert_near(offered(&run), 259_200 * MB, 1);
     assert_eq!((slowed(&run).expired, run.outcome().without_writes), (0, 0));
 }
@@ -81,7 +82,7 @@ fn the_buffer_drains_when_the_cause_or_the_traffic_ends() {
         "network-speed 2 off; wait 5s",
         "stop 2 crash; wait 30s",
         "traffic 100kB/s producers=1; wait 90s",
-        "traffic 100kB/s; wait 5s",
+        "traffic 100kB/s producers=unlimited; wait 5s",
         "traffic off; until quiet",
     ] {
         let run = play(&format!("{START}; {HALF}; traffic 1MB/s producers=1; wait 40s; {end}"));
@@ -110,8 +111,8 @@ fn each_limit_sets_its_rate() {
     for (partitions, limit, producers, rate) in [
         (1, "disk-speed 0 3MB/s", 1, 3 * MB),
         (1, "network-speed 0 8MB/s", 1, 4 * MB),
-        (1, "slow 2 10ms", 1, 16_384 * 50),
-        (1, "slow 2 5ms", 10, 10 * 16_384 * 100 / 4),
+        (1, "slow 2 9ms", 1, 16_000 * 50),
+        (1, "slow 2 4ms", 10, 10 * 16_384 * 100 / 4),
         (12, "disk-speed 2 6MB/s", 4, 6 * MB),
     ] {
         let run = play(&format!(
@@ -139,10 +140,10 @@ fn wrong_options_are_errors() {
         ("1MB/s producers=0", "100000"),
         ("1MB/s batch.size=1kB", "producers"),
         ("1MB/s producers=1 batch.size=2MB", "1MiB"),
-        ("5/s record.size=2MB", "1MiB"),
+        ("5/s record.size=20MB", "16MiB"),
         ("100B/s record.size=1kB", "100B"),
-        ("1000000/s record.size=20kB", "10kB"),
-        ("5/s keys=10001", "10000"),
+        ("1000000/s record.size=60kB", "50kB"),
+        ("5/s keys=1000000001", "1000000000"),
         ("5/s recordsize=1kB", "record.size"),
     ] {
         let errors =

@@ -139,7 +139,9 @@ fn a_text_without_sizes_skips_nothing() {
 
 #[test]
 fn skipped_writes_are_acknowledged_as_fast_as_the_latest() {
-    let run = play("brokers=3; topic t rf=3; disk-speed 2 30MB/s; traffic 50MB/s; wait 5h");
+    let run = play(
+        "brokers=3 linger.ms=0; topic t rf=3; disk-speed 2 30MB/s; traffic 50MB/s producers=unlimited; wait 5h",
+    );
     assert_eq!(run.outcome().ack_latency_p99, Some(40));
 }
 

@@ -163,7 +163,8 @@ proptest! {
 
 #[test]
 fn a_commit_that_is_retried_many_times_keeps_short_and_distinct_names() {
-    let setup = "brokers=3;topic t rf=1;topic __consumer_offsets rf=3;group t consumers=1";
+    let setup =
+        "brokers=3;topic t rf=1;topic __consumer_offsets rf=3;group t consumers=1 commit=after";
     let replicas = "assign t-0 = 2;assign __consumer_offsets-0 = 0,1,2";
     let script = "wait 5s;cut 1 controller;stop 0 clean;produce a;wait 20s;heal 1 controller";
     let run = crate::capacity::play(&format!("{setup};{replicas};{script}"));

@@ -29,7 +29,7 @@ fn links() -> Vec<(Node, Node)> {
 fn command() -> impl Strategy<Value = Command> {
     let write = (select(&PARTITIONS), 1..3_u32, select(&[2, 1000, 1000]));
     prop_oneof![
-        16 => write.prop_map(|(to, count, retries)| Command::Produce(Produce { count, retries, ..Produce::new("", to) })),
+        16 => write.prop_map(|(to, count, retries)| Command::Produce(Produce { count, retries: Some(retries), ..Produce::new("", to) })),
         2 => select(links()).prop_map(|(a, b)| Command::CutLink(a, b)),
         5 => select(links()).prop_map(|(a, b)| Command::HealLink(a, b)),
         1 => (select(&BROKERS), select(&[Stop::Clean, Stop::Crash])).prop_map(|(id, how)| Command::Restart(id, how)),

@@ -6,11 +6,12 @@ use highwater_scenario::Timeline;
 
 use super::{Decision, DecisionKind};
 
-/// The first time that `send()` blocked during an outage.
+/// The first time that `send()` blocked during an outage, or that the application fell behind for its acks.
 pub(super) fn of_block(run: &Timeline, partition: PartitionId) -> Option<Decision> {
     run.events().find_map(|event| {
         let kind = match event.fact {
             Fact::BufferFull { .. } => DecisionKind::BufferFilled,
+            Fact::SendAwaitsAck => DecisionKind::AwaitedEachAck,
             Fact::SendAwaitsMetadata => DecisionKind::HadNoMetadata,
             _ => return None,
         };
@@ -59,13 +60,16 @@ pub(super) fn of_slowdown(run: &Timeline) -> Option<Decision> {
     let worst_start = || {
         let starts = run.events().filter_map(|event| match event.fact {
             Fact::ProducersSlowed { rate, offered, .. }
+            | Fact::ProducersLimited { rate, offered, .. }
             | Fact::LeaderSaturated { rate, offered, .. } => Some((offered - rate, event.id)),
             _ => None,
         });
         run.position_of(starts.max()?.1)
     };
     let (slowdown, position) = worst_at(run.len()).or_else(|| worst_at(worst_start()?))?;
-    let kind = if slowdown.is_leader {
+    let kind = if slowdown.is_of_producers {
+        DecisionKind::BatchesTooSmall
+    } else if slowdown.is_leader {
         DecisionKind::SlowLeader(slowdown.broker)
     } else {
         DecisionKind::SlowFollower(slowdown.broker)

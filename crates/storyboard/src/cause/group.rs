@@ -61,6 +61,12 @@ pub enum GroupDecision {
     /// The offsets topic had no leader.
     NoCoordinator,
     OffsetsBelowMinimum(IsrSize),
+    /// `commitSync()` waited for this coordinator, which was frozen.
+    FrozenCoordinator(BrokerId),
+    /// A consumer kept fetching from this broker, which was isolated and had been replaced as the leader.
+    FetchedFromFormerLeader(BrokerId),
+    /// The group's offset had expired, and it began again at the oldest record.
+    OffsetExpired,
     /// The group kept a member whose process was gone until its session expired.
     AwaitedSession {
         member: u8,
@@ -118,18 +124,21 @@ impl GroupDecision {
             | Self::ResetToEarliest
             | Self::NotReset(_)
             | Self::Sought(_)
+            | Self::OffsetExpired
             | Self::ResetAfterDeletion => Question::Resume,
             Self::DeletedUnread => Question::Retention,
             Self::ExitedOnFailure(_) | Self::KeptRetrying(_) | Self::DeadLettered(_) => {
                 Question::FailedRecord
             }
-            Self::NoCoordinator | Self::OffsetsBelowMinimum(_) | Self::DidNotBlock(_) => {
-                Question::Coordinator
-            }
+            Self::NoCoordinator
+            | Self::OffsetsBelowMinimum(_)
+            | Self::FrozenCoordinator(_)
+            | Self::DidNotBlock(_) => Question::Coordinator,
             Self::AwaitedSession { .. }
             | Self::StaticMemberStayed(_)
             | Self::LeftAtOnce(_)
             | Self::CutOff(_)
+            | Self::FetchedFromFormerLeader(_)
             | Self::RejoinedAsStatic(_)
             | Self::RebalanceAwaited(_)
             | Self::KeptPartition(_) => Question::Rebalance,
@@ -188,6 +197,13 @@ impl GroupDecision {
             Self::TookOver(member) => words::took_over(lang, name(member)),
             Self::CutOff(member) => words::cut_off(lang, name(member)),
             Self::DidNotBlock(member) => words::did_not_block(lang, name(member)),
+            Self::FrozenCoordinator(broker) => {
+                words::frozen_coordinator(lang, locale.broker_names(BrokerSet::of(broker)))
+            }
+            Self::FetchedFromFormerLeader(broker) => {
+                words::fetched_from_former_leader(lang, locale.broker_names(BrokerSet::of(broker)))
+            }
+            Self::OffsetExpired => words::offset_expired(lang, record),
             Self::NoMembers => words::no_members(lang),
             Self::NoCoordinator => words::no_coordinator(lang),
             Self::OffsetsBelowMinimum(isr) => {

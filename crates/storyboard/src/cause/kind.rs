@@ -153,6 +153,12 @@ pub enum DecisionKind {
     SlowLeader(BrokerId),
     /// The acks waited for this member of the ISR, which fetched more slowly than the application wrote.
     SlowFollower(BrokerId),
+    /// The producers had too few or too small batches for their rate.
+    BatchesTooSmall,
+    /// The application waited for each ack before it sent the next record.
+    AwaitedEachAck,
+    /// The application stopped waiting for the ack, and sent the record again.
+    SentByApplication,
     /// The application's outbox sent the event again.
     Relayed,
     NotRelayed,
@@ -302,6 +308,7 @@ impl DecisionKind {
             | Self::NotRetried(_)
             | Self::RetriedUntilAck
             | Self::RetriesExhausted(_)
+            | Self::SentByApplication
             | Self::Relayed
             | Self::NotRelayed => Question::Retry,
             Self::TransactionOpen
@@ -315,6 +322,8 @@ impl DecisionKind {
             | Self::KeptMetadata
             | Self::KeylessAvoided
             | Self::KeylessStayed
+            | Self::BatchesTooSmall
+            | Self::AwaitedEachAck
             | Self::SlowLeader(_)
             | Self::SlowFollower(_) => Question::Backpressure,
             Self::Group(decision) => decision.question(),

@@ -46,7 +46,7 @@ fn subject(measure: Measure) -> Option<Subject> {
         }
         AckTime => Subject::AckTime,
         WriteRateDrop | Expired => Subject::Slowdown,
-        Blocked | NeverSent | SendTimeouts => Subject::Block,
+        Blocked | NeverSent | SendTimeouts | SourceWait => Subject::Block,
         Storage => Subject::Storage,
         WithFewerCopies | EndsWithFewerCopies => Subject::Copy,
         QuorumLost => Subject::Quorum,
@@ -65,7 +65,7 @@ fn subject(measure: Measure) -> Option<Subject> {
         // These are reported, and not judged.
         Acknowledged | Waiting | AckP50 | AckP99 | DiskUsed | PeakDiskUsed | Replicated
         | BetweenRacks | MissingTime | MirrorLag | Backlog | Skipped | Lag | AchievedRate
-        | OfferedRate | Keys | LagRecords | LagTime => return None,
+        | OfferedRate | Keys | LagRecords | LagTime | InSource => return None,
     })
 }
 
@@ -78,12 +78,15 @@ pub(super) fn of_run(run: &Timeline, measure: Measure, scope: Scope) -> Option<D
         Subject::Duplicate => retry::of_duplicate(run),
         Subject::PublishedEvent => retry::of_one_sided(run),
         Subject::Transaction => transaction::of_run(run, measure, partition),
-        Subject::FailedWrite => outage::of_failed_write(run, measure),
+        // Requests that time out on a healthy cluster fail only after their retries have been appended.
+        Subject::FailedWrite => {
+            outage::of_failed_write(run, measure).or_else(|| retry::of_duplicate(run))
+        }
         Subject::Outage => outage::of_run(run, measure, partition).or_else(|| {
             (measure == Measure::WithoutReads).then(|| group::waits::of_obstacle(run, partition))?
         }),
-        // The writes wait for the leader under any `acks`.
-        Subject::AckTime if has_saturated_leader(run) => backpressure::of_slowdown(run),
+        // The writes wait for the leader or for their own batches, under any `acks`.
+        Subject::AckTime if has_limit_besides_isr(run) => backpressure::of_slowdown(run),
         Subject::Slowdown => backpressure::of_slowdown(run),
         Subject::Block => {
             backpressure::of_block(run, partition).or_else(|| backpressure::of_slowdown(run))
@@ -135,7 +138,7 @@ pub(super) fn of_change(
             .or_else(|| outage::of_changed_quorum(better, worse, measure, partition)),
         // Each run has a cause of its own, because the better one has made no decision instead.
         Subject::Slowdown | Subject::Block => None,
-        Subject::AckTime if has_saturated_leader(worse) => None,
+        Subject::AckTime if has_limit_besides_isr(worse) => None,
         Subject::AckTime => {
             // Without harm, the compared times are those of a healthy write.
             let from = if difference.harm.is_some() {
@@ -181,6 +184,8 @@ fn first_write(run: &Timeline, scope: Scope) -> Option<Write<'_>> {
     Write::first(run, scope.partition, scope.from, is_append).map(|(write, _)| write)
 }
 
-fn has_saturated_leader(run: &Timeline) -> bool {
-    run.events().any(|event| matches!(event.fact, Fact::LeaderSaturated { .. }))
+fn has_limit_besides_isr(run: &Timeline) -> bool {
+    run.events().any(|event| {
+        matches!(event.fact, Fact::LeaderSaturated { .. } | Fact::ProducersLimited { .. })
+    })
 }

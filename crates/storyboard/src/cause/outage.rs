@@ -314,6 +314,11 @@ pub(super) fn reader_obstacle(
         ReadObstacle::BlockedCommit => DecisionKind::Group(
             state.groups().find_map(|status| group::coordinator(&state, status))?,
         ),
+        ReadObstacle::Connection => {
+            DecisionKind::Group(group::GroupDecision::FetchedFromFormerLeader(
+                state.former_leader_with_reader(partition)?,
+            ))
+        }
         _ => return None,
     };
     Some(Decision::new(kind, partition, position))

@@ -1,6 +1,7 @@
 //! Whether a producer retries, whether a leader recognizes the retry, and whether the application sends an event again.
 
 use highwater_engine::{Category, Fact};
+use highwater_protocol::RecordId;
 use highwater_protocol::produce::Acks;
 use highwater_scenario::Timeline;
 use highwater_scenario::own_cluster::ProducerSetup;
@@ -28,7 +29,21 @@ pub(super) fn appended_again(write: &Write<'_>) -> Option<Decision> {
 }
 
 pub(super) fn of_duplicate(run: &Timeline) -> Option<Decision> {
-    appended_again(&duplicates(run).next()?)
+    duplicates(run)
+        .next()
+        .map_or_else(|| sent_by_application(run, None), |write| appended_again(&write))
+}
+
+/// This record or the first one, if the application sent it again and a log has it more than once.
+pub(super) fn sent_by_application(run: &Timeline, record: Option<RecordId>) -> Option<Decision> {
+    run.events().find_map(|event| {
+        let Fact::SentByApplication { batch, .. } = event.fact else { return None };
+        let (end, batch) = (run.last(), run.last().ledger().batch(batch));
+        let is_meant = record.is_none_or(|record| record == batch.first)
+            && end.duplicated_records(batch.partition).contains(&batch.first);
+        let write = is_meant.then(|| Write::of_record(run, batch.first))??;
+        Decision::at(&write, event, DecisionKind::SentByApplication)
+    })
 }
 
 pub(super) fn of_changed_duplicate(better: &Timeline, worse: &Timeline) -> Option<[Decision; 2]> {

@@ -171,7 +171,7 @@ fn hold_for_group(sides: &mut [(Which, &Timeline, &mut Side)], cause: &Cause) {
 }
 
 /// A time at which a run has lost all that it will. If the lost record is still drawn when writes resume, it is then.
-fn of_loss(runs: &[&Timeline], run: &Timeline, lost: u32, name: Option<&str>) -> Millis {
+fn of_loss(runs: &[&Timeline], run: &Timeline, lost: u64, name: Option<&str>) -> Millis {
     let positions: Vec<usize> = (0..=run.len()).collect();
     let is_earlier =
         |position: &usize| RunOutcome::of_records(&run.state_at(*position)).lost < lost;
@@ -191,10 +191,7 @@ fn of_rebuild(run: &Timeline) -> Option<Millis> {
     if run.last().catch_ups().iter().any(|it| it.time_left.is_none()) {
         return Some(run.last().now());
     }
-    let skips =
-        run.events().filter(|it| matches!(it.fact, Fact::TimeSkipped { .. })).map(|it| it.at);
-    let times: Vec<Millis> =
-        skips.filter(|at| run.clusters_at(run.position_at(*at)).is_rebuilding()).collect();
+    let times = run.skips_in_rebuilds();
     times.get(times.len().checked_sub(1)? / 2).map(|at| at + SETTLE_MS)
 }
 

@@ -19,7 +19,7 @@ pub struct Estimate {
     /// How many lost records.
     pub with_loss: u32,
     /// How many records they lost in all.
-    pub lost: u32,
+    pub lost: u64,
     /// The size of those records; 0 without a load.
     pub lost_bytes: u64,
     /// How many had no verdict.
@@ -79,7 +79,7 @@ impl Estimate {
     #[must_use]
     pub fn loss_text(&self, lang: Lang) -> String {
         match self.lost_bytes {
-            0 => tradeoffs::records_lost(lang, grouped(self.lost.into())),
+            0 => tradeoffs::records_lost(lang, grouped(self.lost)),
             // A size stays on one line.
             bytes => {
                 capacity::bytes_lost_in_all(lang, capacity::size(bytes).replace(' ', "\u{a0}"))

@@ -4,9 +4,9 @@ use highwater_engine::capacity::WRITE_RATE_MAX;
 use highwater_engine::idempotence::Idempotence;
 use highwater_engine::traffic::{Partitioning, TrafficPlan};
 use highwater_engine::{Cluster, Node};
-use highwater_messages::capacity;
 use highwater_messages::playground::Text;
 use highwater_messages::{Lang, menus as words};
+use highwater_messages::{capacity, caption};
 use highwater_playground::actions::{
     Action, MenuItem, consumer_menu, key_partitions, producer_menu, traffic_plan,
 };
@@ -46,6 +46,7 @@ pub(super) fn producer(ui: &Ui) -> Html {
             <h2>{ words::from_start(lang) }</h2>
             { kafka::client(ui, "producer-client") }
             if store.has_changeable_cluster() { { setup(ui, ProducerSetup::of(store.scenario())) } }
+            { sending(ui) }
         </>
     }
 }
@@ -128,6 +129,50 @@ fn setup(ui: &Ui, setup: ProducerSetup) -> Html {
     html! { <>{ ui.segments("retries", retries) }{ ui.segments("enable.idempotence", idempotence) }</> }
 }
 
+/// How the application sends, and the producer's times. Each time on offer goes with all the others.
+fn sending(ui: &Ui) -> Html {
+    let (store, lang) = (ui.store(), ui.lang);
+    let in_force = store.scenario().effective_settings(store.overrides());
+    let select = |setting: Setting, label: String, offered: &[u32]| {
+        let (row, value) = (setting.row(), in_force.get(setting));
+        let mut values = Vec::from_iter(offered.iter().copied().chain(value));
+        values.sort_shared();
+        values.dedup();
+        let options = Vec::from_iter(values.into_iter().map(|value| {
+            let word = row.write_in_link(value);
+            let is_time = row.kind.words().is_empty();
+            let name = if is_time {
+                caption::time(lang, value.into())
+            } else {
+                value_name(setting, &word, lang)
+            };
+            (word, name)
+        }));
+        let onchange = filtered(&ui.on, move |word: String| {
+            Some(Intent::Set(setting, Some(row.read_in_link(&word)?)))
+        });
+        let value = value.map(|value| row.write_in_link(value)).unwrap_or_default();
+        field(
+            label.clone(),
+            html! { <Select id={row.name} {label} {options} {value} {onchange} /> },
+        )
+    };
+    let time =
+        |setting: Setting, offered: &[u32]| select(setting, setting.row().name.to_owned(), offered);
+    let resends = store.timeline().last().config().producer_buffer.resend_time().is_some();
+    html! {
+        <>
+            { select(Setting::SendMode, words::producer_send(lang), &[0, 1, 2]) }
+            if resends { { select(Setting::ResendAfter, words::producer_resend_after(lang), &[1_000, 3_000, 10_000]) } }
+            { select(Setting::SourceWaits, words::producer_source(lang), &[0, 1]) }
+            { time(Setting::Linger, &[0, 5, 100, 1_000]) }
+            { time(Setting::RequestTimeout, &[2_000, 30_000]) }
+            { time(Setting::DeliveryTimeout, &[35_000, 120_000, 600_000]) }
+            { time(Setting::MaxBlock, &[0, 5_000, 60_000, 600_000]) }
+        </>
+    }
+}
+
 pub(super) fn consumer(ui: &Ui, node: Node) -> Html {
     let (store, lang) = (ui.store(), ui.lang);
     let state = store.timeline().state_at(store.position());
@@ -192,6 +237,11 @@ fn value_name(setting: Setting, word: &str, lang: Lang) -> String {
         (Setting::Commit, "auto") => words::consumer_commit_auto(lang),
         (Setting::Commit, "after") => words::consumer_commit_after(lang),
         (Setting::Commit, "before") => words::consumer_commit_before(lang),
+        (Setting::SendMode, "async") => words::producer_send_async(lang),
+        (Setting::SendMode, "sync") => words::producer_send_sync(lang),
+        (Setting::SendMode, _) => words::producer_send_resend(lang),
+        (Setting::SourceWaits, "true") => words::producer_source_waits(lang),
+        (Setting::SourceWaits, _) => words::producer_source_drops(lang),
         _ => word.to_owned(),
     }
 }

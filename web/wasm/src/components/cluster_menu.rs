@@ -1,7 +1,7 @@
 //! The controls that shape the cluster. Each change replays the history.
 
 use highwater_engine::Cluster;
-use highwater_engine::group::CONSUMERS_MAX;
+use highwater_engine::group::USUAL_CONSUMERS;
 use highwater_messages::{Label, Lang, menus as words};
 use highwater_playground::shape;
 use highwater_scenario::own_cluster::{ClusterChange, PARTITIONS_MAX, SiteLayout};
@@ -29,7 +29,7 @@ pub(super) fn controls(ui: &Ui) -> Html {
         return html! { <>{ brokers }{ tier_controls(ui) }{ mirror_controls(ui) }<p class="hint">{ words::fixed(lang) }</p></> };
     }
     let partitions = (scenario.topics()[0].partitions as u8, PARTITIONS_MAX);
-    let consumers = (cluster.config().group.map_or(1, |group| group.consumers), CONSUMERS_MAX);
+    let consumers = (cluster.config().group.map_or(1, |group| group.consumers), USUAL_CONSUMERS);
     html! {
         <>
             { brokers }

@@ -110,7 +110,7 @@ pub(super) fn tier_controls(ui: &Ui) -> Html {
     let kept = tiering.and_then(|it| {
         it.local_bytes
             .map(capacity::size)
-            .or(it.local_records.map(|count| mirror::records(lang, count)))
+            .or(it.local_records.map(|count| mirror::records(lang, count.into())))
     });
     let (text, command) = if state.is_remote_storage_down() {
         (tiers::start(lang), Command::StartRemoteStorage)

@@ -54,6 +54,9 @@ pub(crate) fn ResultLines(ui: &Ui) -> Html {
             if let Some(cause) = remark(Remark::Slowdown) {
                 <div class="copies" data-testid="slowdown-cause">{ cause }</div>
             }
+            if let Some(clients) = remark(Remark::Clients) {
+                <div class="copies hint" data-testid="clients">{ clients }</div>
+            }
             { for store.copies_result().map(|it| copies(ui, it)) }
         </div>
     }

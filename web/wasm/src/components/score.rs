@@ -3,7 +3,6 @@
 use highwater_assessment::assessment::{Assessment, Measure, coarse_duration};
 use highwater_assessment::outcome::ack_latency;
 use highwater_engine::Cluster;
-use highwater_engine::capacity::Amount;
 use highwater_messages::playground::Text;
 use highwater_messages::{Label, capacity, tradeoffs as words};
 use highwater_playground::strip;
@@ -40,8 +39,9 @@ fn of_producer(ui: &Ui, score: &RunOutcome, state: &Cluster) -> Html {
     let (waiting, timed_out) = (strip::waiting(state), strip::timed_out(state));
     let (amounts, bytes) = (score.amounts(), score.bytes.unwrap_or_default());
     let preloaded: u64 = state.config().capacity.preloads.values().sum();
-    let preloaded_records: u32 = state.config().preloads.iter().map(|it| it.count).sum();
-    let total = Amount::of(score.acknowledged + preloaded_records, bytes.acknowledged + preloaded);
+    let preloaded_records: u64 = state.config().preloads.iter().map(|it| u64::from(it.count)).sum();
+    let total =
+        bytes.amount(score.acknowledged + preloaded_records, bytes.acknowledged + preloaded);
     let lost_of = html! {
         <>{ words::lost_of(lang) }{ " " }<span data-testid="score-acknowledged">{ capacity::amount(total) }</span></>
     };
@@ -57,7 +57,7 @@ fn of_producer(ui: &Ui, score: &RunOutcome, state: &Cluster) -> Html {
         <small>
             if waiting > 0 { <span data-testid="score-waiting">{ capacity::waiting(lang, strip::waiting_amount(state)) }</span> }
             if score.rejected > 0 { <span data-testid="score-rejected">{ rejected(lang, amounts.rejected) }</span> }
-            if timed_out > 0 { <span>{ capacity::unknown(lang, Amount::of(timed_out, bytes.timed_out)) }</span> }
+            if timed_out > 0 { <span>{ capacity::unknown(lang, bytes.amount(timed_out, bytes.timed_out)) }</span> }
         </small>
     };
     // With acks=0 nothing is acknowledged.
@@ -99,7 +99,7 @@ fn of_groups(ui: &Ui, assessment: &Assessment, is_loss_shown: bool) -> Html {
     let score = &assessment.outcome;
     let (lang, lost) = (ui.lang, if is_loss_shown { 0 } else { score.lost });
     let bytes = score.group_bytes.unwrap_or_default();
-    let amount = |records, bytes| capacity::amount(Amount::of(records, bytes));
+    let amount = |measure| capacity::amount(assessment.amount(measure));
     let backlog = assessment.amount(Measure::Backlog);
     let wait = Measure::LongestWait;
     // The line below the figures has room for one of the two notes.
@@ -116,8 +116,8 @@ fn of_groups(ui: &Ui, assessment: &Assessment, is_loss_shown: bool) -> Html {
     let unprocessed = html! { if backlog.number() > 0 && !shows_rebalancing { <small>{ capacity::not_processed_yet(lang, backlog) }</small> } };
     html! {
         <>
-            { figure("skipped", amount(score.skipped, bytes.skipped), words::skipped(lang), is_loss.then_some("loss"), lost) }
-            { figure("reprocessed", amount(score.reprocessed, bytes.reprocessed), words::reprocessed(lang), warn(score.reprocessed > 0), Html::default()) }
+            { figure("skipped", amount(Measure::Skipped), words::skipped(lang), is_loss.then_some("loss"), lost) }
+            { figure("reprocessed", amount(Measure::Reprocessed), words::reprocessed(lang), warn(score.reprocessed > 0), Html::default()) }
             { figure("lag", assessment.figure(Measure::Lag, lang), words::lag(lang), None, unprocessed) }
             { figure("wait", short_duration(lang, assessment.number(wait)), wait.label(lang), warn(assessment.harm(wait).is_some()), rebalancing) }
         </>

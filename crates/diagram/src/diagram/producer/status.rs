@@ -116,6 +116,7 @@ pub(super) fn of_buffer(diagram: &Diagram<'_>, writes: &Writes) -> Option<Status
     let lang = diagram.locale.lang;
     let reason = match writes.buffer?.blocked_by {
         Some(BlockCause::NoMetadata) => capacity::lane_no_metadata(lang),
+        Some(BlockCause::Ack) => capacity::lane_awaits_ack(lang),
         Some(BlockCause::Outage | BlockCause::SlowReplica) => capacity::lane_buffer_full(lang),
         None => {
             let percent = capacity::lane_buffer(lang, writes.buffer_percent()?);

@@ -4,17 +4,20 @@
 
 use highwater_protocol::group::position::{commits_idle_partitions, committed_epoch};
 use highwater_protocol::group::progress::safe_to_commit;
-use highwater_protocol::group::{AUTO_COMMIT_INTERVAL, COMMIT_TIMEOUT};
+use highwater_protocol::group::{
+    AUTO_COMMIT_INTERVAL, COMMIT_TIMEOUT, HEARTBEAT_INTERVAL, REQUEST_TIMEOUT,
+};
 use highwater_protocol::lag::Millis;
 use highwater_protocol::{BrokerId, ErrorCode, Offset, PartitionId};
 
 use super::{GroupConsumer, ReadPartition};
+use crate::cluster::Cluster;
 use crate::command::Node;
 use crate::event::Fact;
 use crate::group::{CommitTime, GroupConfig, OffsetCommit};
 use crate::ids::BatchId;
 use crate::ledger::{Append, ProduceOutcome};
-use crate::network::Message;
+use crate::network::{Message, Network};
 use crate::turn::Turn;
 
 /// An offset commit under way.
@@ -38,7 +41,7 @@ impl GroupConsumer {
     ) -> Option<Offset> {
         let undone = self.work.iter().filter(|task| task.partition == id && !self.discards(task));
         let undone = undone.map(|task| task.offset);
-        match group.commit {
+        match group.commit() {
             CommitTime::After => Some(safe_to_commit(reading.position?, undone)),
             CommitTime::Before | CommitTime::Auto => reading.position,
         }
@@ -79,7 +82,7 @@ impl GroupConsumer {
         if self.is_rejected || self.closing.is_some() {
             return self.commit_deadline.filter(|deadline| now < *deadline);
         }
-        let commits = self.config.commit == CommitTime::Auto
+        let commits = self.config.commit() == CommitTime::Auto
             && !self.is_processing()
             && !self.is_draining(now);
         (commits && now > 0 && self.has_news(&self.config)).then_some(self.auto_commit)
@@ -101,6 +104,23 @@ impl GroupConsumer {
         self.commit(turn);
         let deadline = self.commit_deadline.unwrap_or(turn.now + timeout);
         self.commit_deadline = self.has_news(&self.config).then_some(deadline);
+    }
+
+    /// `None` unless it is running, and commits automatically.
+    pub(crate) fn time_since_auto_commit(&self, now: Millis) -> Option<Millis> {
+        let time = (now + AUTO_COMMIT_INTERVAL).saturating_sub(self.auto_commit);
+        (self.is_up && !self.commits_manually()).then_some(time % AUTO_COMMIT_INTERVAL)
+    }
+
+    /// The coordinator that has frozen, while it has not given that one up.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn frozen_coordinator(&self, cluster: &Cluster) -> Option<BrokerId> {
+        self.silent_coordinator_at(cluster.now, &cluster.network).map(|(id, _)| id)
+    }
+
+    fn silent_coordinator_at(&self, now: Millis, network: &Network) -> Option<(BrokerId, Millis)> {
+        self.silent_coordinator.filter(|(id, until)| now < *until && network.frozen.contains(*id))
     }
 
     /// What `poll` commits: before a rebalance, and every `auto.commit.interval.ms`.
@@ -135,12 +155,20 @@ impl GroupConsumer {
     /// commit includes the position once another partition has a record.
     pub(crate) fn repeat_commit(&mut self, partition: PartitionId, turn: &mut Turn<'_>) {
         let Some(reading) = self.reading.get_mut(&partition) else { return };
-        if self.config.commit == CommitTime::Auto {
+        if self.config.commit() == CommitTime::Auto {
             reading.committed = None;
             self.go_on(turn);
         } else {
             reading.is_unstored = true;
         }
+    }
+
+    /// Its coordinator has frozen. It looks for another one only when a heartbeat has timed out, or its session has.
+    /// Source: `AbstractCoordinator.HeartbeatThread`.
+    pub(crate) fn wait_for_coordinator(&mut self, coordinator: BrokerId, turn: &Turn<'_>) {
+        let last_heartbeat = turn.now - (turn.now - self.beats_since) % HEARTBEAT_INTERVAL;
+        let timeout = self.config.session_timeout.min(HEARTBEAT_INTERVAL + REQUEST_TIMEOUT);
+        self.silent_coordinator = Some((coordinator, last_heartbeat + timeout));
     }
 
     /// Source: `ConsumerCoordinator.autoCommitOffsetsAsync`.
@@ -169,6 +197,12 @@ impl GroupConsumer {
                 continue;
             };
             if self.is_rejected {
+                return;
+            }
+            if let Some((_, until)) = self.silent_coordinator_at(turn.now, turn.network) {
+                // It also goes on if the broker resumes.
+                let again = until.min(turn.now + HEARTBEAT_INTERVAL);
+                (self.again, self.auto_commit) = (Some(again), again);
                 return;
             }
             let leader = self.metadata.leader(group.offsets).and_then(|known| known.leader);

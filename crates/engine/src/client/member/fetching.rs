@@ -93,7 +93,7 @@ impl GroupConsumer {
                 (reading.position, reading.validation) = (Some(from), Validation::default());
                 // Auto-commit stores any position. An application commits one that has changed, which its first has not.
                 let is_change = reading.outside.is_some() && turn.kafka().commits_after_reset();
-                if self.config.commit != CommitTime::Auto && !is_change {
+                if self.config.commit() != CommitTime::Auto && !is_change {
                     (reading.committed, reading.is_unstored) = (Some(from), true);
                 }
                 turn.ledger.outside.groups[self.group].note_beginning(partition, from);

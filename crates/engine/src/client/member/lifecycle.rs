@@ -42,7 +42,7 @@ impl GroupConsumer {
     }
 
     pub(crate) fn commits_manually(&self) -> bool {
-        self.config.commit != CommitTime::Auto
+        self.config.commit() != CommitTime::Auto
     }
 
     /// A clean stop while a commit of the application is on its way to the coordinator.
@@ -60,7 +60,7 @@ impl GroupConsumer {
         turn.fact(Fact::MemberStopped { member: self.id.consumer, how });
         self.is_up = false;
         self.metadata.forget_question();
-        if how != Stop::Clean || self.config.commit != CommitTime::Auto {
+        if how != Stop::Clean || self.config.commit() != CommitTime::Auto {
             return self.exit(how, turn);
         }
         if !self.is_processing() {

@@ -3,6 +3,7 @@
 use super::GroupConsumer;
 use crate::event::Fact;
 use crate::group::GroupConfig;
+use crate::image::MetadataImage;
 use crate::turn::Turn;
 
 impl GroupConsumer {
@@ -23,6 +24,15 @@ impl GroupConsumer {
     pub(super) fn look_for_leaders(&mut self, turn: &mut Turn<'_>) {
         self.try_again(turn);
         self.metadata.refresh(&|_| 1, turn);
+    }
+
+    /// A former leader that is isolated never responds to a fetch, so the consumer fetches from the new one.
+    pub(super) fn on_metadata(&mut self, image: &MetadataImage, turn: &mut Turn<'_>) {
+        for (partition, _) in self.metadata.on_answer(image, turn) {
+            if let Some(reading) = self.reading.get_mut(&partition) {
+                turn.leave_isolated_broker(&mut reading.waits_for);
+            }
+        }
     }
 
     pub(super) fn try_again(&mut self, turn: &Turn<'_>) {

@@ -69,16 +69,21 @@ impl PolledRecord {
         self.records().div_ceil(RECORD) as usize
     }
 
-    /// How long so much time for each record takes these workers.
-    pub(super) fn time(&self, each: Millis, workers: u64) -> Millis {
+    /// How long so many microseconds for each record take these workers.
+    pub(super) fn time(&self, each: u64, workers: u64) -> Millis {
         let records = self.records();
-        scaled(each, records.min(RECORD) + records.saturating_sub(RECORD) / workers, RECORD)
+        scaled(each, records.min(RECORD) + records.saturating_sub(RECORD) / workers, 1_000 * RECORD)
+    }
+
+    /// Leaves the work of one of Kafka's records, which is tried again.
+    pub(super) fn keep_one_record(&mut self) {
+        self.part.iter_mut().for_each(|part| part.records = part.records.min(RECORD));
     }
 }
 
 impl GroupConsumer {
-    pub(crate) fn time_per_record(&self) -> Millis {
-        self.config.each + self.slow
+    pub(crate) fn micros_per_record(&self) -> u64 {
+        1_000 * (self.config.each + self.slow) + u64::from(self.config.each_micros)
     }
 
     pub(crate) fn workers(&self) -> u64 {
@@ -91,7 +96,7 @@ impl GroupConsumer {
 
     /// How long `max.poll.records` records take.
     pub(super) fn poll_time(&self) -> Millis {
-        self.time_per_record() * u64::from(self.poll_limit).div_ceil(self.workers())
+        self.micros_per_record() * u64::from(self.poll_limit).div_ceil(self.workers()) / 1_000
     }
 
     /// Whether a member that is behind misses `max.poll.interval.ms`.
@@ -144,7 +149,7 @@ impl GroupConsumer {
     pub(crate) fn time_in_poll(&self, now: Millis) -> Millis {
         let time = |task: &PolledRecord| match task.done_at {
             Some(at) => at.saturating_sub(now),
-            None => task.time(self.time_per_record(), self.workers()),
+            None => task.time(self.micros_per_record(), self.workers()),
         };
         let busy = self.work.iter().map(time).sum::<Millis>() / self.workers();
         let in_group =
@@ -154,7 +159,7 @@ impl GroupConsumer {
 
     /// Spends a skipped time on the records that the member has polled.
     pub(crate) fn work_through(&mut self, time: Millis, turn: &mut Turn<'_>) {
-        let (each, workers, mut left) = (self.time_per_record(), self.workers(), time);
+        let (each, workers, mut left) = (self.micros_per_record(), self.workers(), time);
         for task in &mut self.work {
             let needed =
                 task.done_at.map_or(task.time(each, workers), |at| at.saturating_sub(turn.now));

@@ -12,14 +12,14 @@ impl GroupConsumer {
     /// Finishes the work that is due, and starts more.
     pub(super) fn work(&mut self, turn: &mut Turn<'_>) {
         // A commit holds back the records that it covers, but not the work that is already running.
-        let is_held = self.config.commit == CommitTime::Before && self.waits_for_commit(turn.now);
+        let is_held = self.config.commit() == CommitTime::Before && self.waits_for_commit(turn.now);
         loop {
             if !is_held {
                 self.start_work(turn);
             }
             let is_done = |task: &PolledRecord| task.done_at.is_some_and(|at| at <= turn.now);
             let Some(place) = self.work.iter().position(is_done) else { return };
-            if self.config.poison.at == Some(self.work[place].offset) {
+            if self.fails(&self.work[place], turn) {
                 self.fail(place, self.config.poison, turn);
             } else {
                 let task = self.work.remove(place);
@@ -33,7 +33,8 @@ impl GroupConsumer {
         let running = self.work.iter().filter(|task| task.done_at.is_some()).count();
         let free = usize::from(self.config.workers).saturating_sub(running);
         let keeps_order = self.application.has(Safeguard::KeyOrder);
-        let (each, workers, poll_time) = (self.time_per_record(), self.workers(), self.poll_time());
+        let (each, workers, poll_time) =
+            (self.micros_per_record(), self.workers(), self.poll_time());
         let mut keys = SmallSet::default();
         let ready = self.work.iter_mut().filter(|task| {
             let is_next = !keeps_order

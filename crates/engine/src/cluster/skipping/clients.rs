@@ -24,6 +24,7 @@ impl Steady for Producer {
         let is_known =
             |id| cluster.acting_leader(id).is_none() || producer.metadata.leader(id).is_some();
         let is_steady = sends_only_loads
+            && traffic.running_sources().all(|it| it.blocking.backlog == 0 || it.is_blocked())
             && cluster.outbox_is_quiet()
             && (!cluster.has_traffic() || cluster.partitions().all(is_known))
             && !cluster.will_discard_metadata();
@@ -64,7 +65,7 @@ impl Cluster {
             .find(|source| source.partitions().any(|id| id == partition))?;
         let free =
             self.memory_of(source).unwrap_or(u64::MAX).saturating_sub(traffic.buffered_bytes());
-        let timeout = self.delivery_timeout_for(source.client).unwrap_or(Millis::MAX);
+        let timeout = self.config.delivery_timeout(source.client).unwrap_or(Millis::MAX);
         // The partitions fill the memory together.
         let room = free / traffic.buffers.len() as u64;
         Some(buffer.time_of_steady_change(room, timeout, self.now))

@@ -74,17 +74,19 @@ impl SteadyTime {
         self.until_change.min(self.until_task)
     }
 
-    /// The skip that this limit and all reports allow in a run that has `skipped` so much.
+    /// The skip that this limit and all reports allow in a run that has `skipped` so much. Without that time,
+    /// the skip does not keep the times of heartbeats and checks.
     pub(crate) fn shortest(
         self,
         mut reports: impl Iterator<Item = (Activity, SteadyTime)>,
-        skipped: Millis,
+        skipped: Option<Millis>,
     ) -> Option<Millis> {
         let least = reports.try_fold(self, |least, (_, report)| {
             Some(least.min(report)).filter(|least| least.length() >= SKIP_MIN)
         })?;
         let (change, task) = (least.until_change - MARGIN, least.until_task - MARGIN);
-        let aligned = change.checked_sub((skipped + change) % PERIOD)?;
+        let excess = skipped.map_or(change % 1_000, |skipped| (skipped + change) % PERIOD);
+        let aligned = change.checked_sub(excess)?;
         let time = aligned.min(task - task % 1_000);
         Some(time - time % least.cycle).filter(|time| *time >= SKIP_MIN)
     }

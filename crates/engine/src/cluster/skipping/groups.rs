@@ -145,10 +145,13 @@ impl Cluster {
         let is_written = |id| self.hosts.storage.appends.keys().any(|(_, it)| *it == id);
         let is_behind = self.is_behind(member);
         let mut positions = member.reading.iter().filter(|(id, _)| is_behind || is_written(**id));
-        let will_fail = config
-            .poison
-            .at
-            .is_some_and(|at| positions.any(|(_, reading)| reading.position <= Some(at.next())));
+        let failing = &self.ledger.outside.groups[member.group].failing;
+        let will_fail = config.poison.at.is_some_and(|at| {
+            positions.any(|(id, reading)| match failing.get(id) {
+                Some(record) => member.work.iter().any(|task| task.record == *record),
+                None => self.has_sizes() || reading.position <= Some(at.next()),
+            })
+        });
         let keeps_up =
             member.work.len() <= 1 && member.work.iter().all(|it| is_written(it.partition));
         (keeps_up || is_behind) && !will_fail && !member.retries_commit(self.now)

@@ -53,6 +53,16 @@ impl Cluster {
         let time = |bytes| catch_up_time(bytes, share.rate, flow.write_rate).unwrap_or(Millis::MAX);
         time(self.backlog_of(transfer).saturating_sub(self.hosts.storage.tolerance(partition)))
             .min(time(part).max(2 * PERIOD))
+            .min(self.time_ahead_of_retention(transfer))
+    }
+
+    /// A follower's log does not grow during a skip, so retention must not delete entries whose bytes it has received.
+    fn time_ahead_of_retention(&self, transfer: &Transfer) -> Millis {
+        let log = self.hosts.storage.log(transfer.flow.follower, transfer.partition);
+        let Some(next) = log.next.filter(|_| !self.config.counts_steps) else { return Millis::MAX };
+        let left = self.ledger.size_of(next).saturating_add_signed(-log.received);
+        time_for(left, transfer.share.rate)
+            .map_or(Millis::MAX, |time| time.max(self.time_to_next_deletion()))
     }
 
     /// When a follower finds itself before the leader's log start, or reaches a high watermark that does not move and so joins the ISR.

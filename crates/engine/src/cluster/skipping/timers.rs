@@ -88,6 +88,7 @@ impl Cluster {
             Timer::Writeback(id, partition) if self.hosts.storage.growth(id, partition) == 0 => {
                 TimerKind::Deferrable
             }
+            Timer::Client(_, ClientTimer::MetadataMaxAge) => TimerKind::Deadline,
             Timer::Client(_, ClientTimer::Again) => TimerKind::Cycle,
             // That match has no wildcard, so it decides for every new timer.
             _ if self.is_idle_timer(&timer) => TimerKind::Cycle,

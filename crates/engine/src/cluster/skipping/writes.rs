@@ -22,6 +22,9 @@ const BACKLOG_MAX: Millis = 120_000;
 /// How far back a log is searched for a record that can stand for skipped writes.
 pub(super) const TYPICAL_RECORDS_MAX: usize = 1_000;
 
+/// How many of a partition's earlier acks show its usual time to acknowledge.
+const RECENT_ACKS: usize = 2;
+
 /// The writes to a partition during a skip.
 pub(crate) struct SkippedWrites {
     pub(crate) partition: PartitionId,
@@ -116,6 +119,8 @@ impl Cluster {
             && !has_other_rate
             && self.run_time().since(written) <= since + BACKLOG_MAX
             && self.is_plain_traffic(record)
+            // A follower gets a batch as a whole, so retention could overtake it in the records before this one.
+            && (self.ledger.batch(batch).count == 1 || self.config.counts_steps)
             && pending.filter(|batch| batch.partition == partition).count() <= 2
             && completed.count == 1;
         is_steady.then_some(SkippedWrites { record, place: Some((leader, offset)), ..failed })
@@ -134,6 +139,7 @@ impl Cluster {
             batch.is_traffic()
                 && batch.appends.len() == 1
                 && batch.lost_in.is_none()
+                && self.ledger.outside.event_of(record) == record
                 && matches!(batch.outcome, ProduceOutcome::Acked(_) | ProduceOutcome::Unknown(_))
                 && self.ledger.size_of(record) > 0
         })
@@ -146,27 +152,8 @@ impl Cluster {
         partition: PartitionId,
         writer: Writer,
     ) -> Option<Range<Offset>> {
-        let leader = self.acting_leader(partition)?;
-        let log = &leader.log;
-        let has_writeback =
-            self.kafka.has_writeback() && self.config().broker_settings.has_writeback;
-        let (mut start, mut end) = if self.holds_records(partition) {
-            (log.high_watermark(), log.end())
-        } else {
-            (log.local_start(), log.high_watermark())
-        };
-        for replica in self.brokers.iter().filter_map(|broker| broker.replica(partition)) {
-            let transfer = self.hosts.storage.transfer(replica.broker, partition);
-            if replica.broker == leader.broker
-                || transfer.is_some_and(|copy| copy.share.limited_by == LimitedBy::Writes)
-            {
-                end =
-                    end.min(if has_writeback { replica.log.on_disk() } else { replica.log.end() });
-            } else {
-                start =
-                    start.max(replica.log.end()).max(self.end_in_flight(replica.broker, partition));
-            }
-        }
+        let log = &self.acting_leader(partition)?.log;
+        let Range { mut start, mut end } = self.replicated_offsets(partition)?;
         let is_basic = self.fast_forward() == FastForward::Basic;
         if is_basic || self.is_remote_storage_down() {
             start = start.max(self.hosts.remote.uploaded(partition, log).0);
@@ -191,6 +178,51 @@ impl Cluster {
             }
         }
         (start < end).then_some(start..end)
+    }
+
+    /// The same for the replicas alone. The range can be empty.
+    fn replicated_offsets(&self, partition: PartitionId) -> Option<Range<Offset>> {
+        let leader = self.acting_leader(partition)?;
+        let log = &leader.log;
+        let has_writeback = self.kafka.has_writeback()
+            && self.config().broker_settings.has_writeback
+            && !self.writes_back_in_skips();
+        let (mut start, mut end) = if self.holds_records(partition) {
+            (log.high_watermark(), log.end())
+        } else {
+            (log.local_start(), log.high_watermark())
+        };
+        for replica in self.brokers.iter().filter_map(|broker| broker.replica(partition)) {
+            let transfer = self.hosts.storage.transfer(replica.broker, partition);
+            if replica.broker == leader.broker
+                || transfer.is_some_and(|copy| copy.share.limited_by == LimitedBy::Writes)
+            {
+                end =
+                    end.min(if has_writeback { replica.log.on_disk() } else { replica.log.end() });
+            } else {
+                start =
+                    start.max(replica.log.end()).max(self.end_in_flight(replica.broker, partition));
+            }
+        }
+        Some(start..end)
+    }
+
+    /// Whether a skip writes logs back, and so does not have to wait until a typical record is on disk.
+    fn writes_back_in_skips(&self) -> bool {
+        self.config.saves_steps() && !self.config.capacity.has_power_cut
+    }
+
+    /// Whether the replicas and the producer have dealt with a record as they will with new ones.
+    pub(crate) fn has_typical_record(&self, partition: PartitionId) -> bool {
+        let is_written = |offsets: Range<Offset>| {
+            let end = self.acting_leader(partition).map(|leader| leader.log.end());
+            !offsets.is_empty() || Some(offsets.start) < end
+        };
+        self.replicated_offsets(partition).is_some_and(is_written)
+            && self
+                .last_completed(partition)
+                .is_some_and(|batch| batch.count == 1 && self.is_plain_traffic(batch.first))
+            && self.has_steady_latency(partition)
     }
 
     /// The first offset after this one at which the log of a replica ends, or at which readers stand. Up to there, records have fared alike.
@@ -243,7 +275,14 @@ impl Cluster {
     /// Skipped writes count with the latest time to acknowledge, which must not be that of a backlog.
     fn has_steady_latency(&self, partition: PartitionId) -> bool {
         let mut latencies = self.ledger.ack_latencies_of(partition).rev();
-        latencies.next() == latencies.next()
+        let (newest, former) = (latencies.next(), latencies.next());
+        // A long run does not wait for two equal times. Other partitions of the same fetch make them differ a little.
+        let is_usual = || {
+            let others = former.into_iter().chain(latencies.take(RECENT_ACKS));
+            newest <= others.chain(newest).min().map(|least| 2 * least)
+        };
+        newest == former
+            || self.config.saves_steps() && is_usual()
             || self.hosts.storage.changed_at + BACKLOG_MAX < self.now
     }
 
@@ -279,8 +318,12 @@ impl Cluster {
         self.ledger.sizes.extend(writes.record, bytes, time, &writes.later);
         self.ledger.sizes.add_weight(writes.newest, bytes);
         let Some((leader, offset)) = writes.place else { return };
-        let replicas = self.brokers.iter().filter_map(|broker| broker.replica(writes.partition));
+        let writes_back = self.writes_back_in_skips() && self.config.broker_settings.has_writeback;
+        let replicas = self.brokers.iter_mut().filter_map(|it| it.replica_mut(writes.partition));
         for replica in replicas.filter(|replica| offset < replica.log.end()) {
+            if writes_back && replica.log.on_disk() <= offset {
+                replica.log.write_back();
+            }
             let log = self.hosts.storage.log_mut(replica.broker, writes.partition);
             if replica.broker == leader {
                 log.stored += bytes

@@ -25,6 +25,9 @@ pub(in crate::cause) fn of_run(run: &Timeline, measure: Measure) -> Option<Decis
     if all.is_empty() && measure == Measure::Reprocessed {
         return repeated_part(run);
     }
+    if all.is_empty() && measure == Measure::Unprocessed {
+        return skipped_part(run);
+    }
     let decision = |index: usize| {
         let (group, record) = *all.get(index)?;
         explain(&Reading::of_record(run, group, record)?, measure)
@@ -124,7 +127,7 @@ pub(super) fn instead_of(
     let (config, other) = (spared.group.config(), harmed_group.config());
     match kind {
         GroupDecision::CommittedEarly(_) | GroupDecision::AutoCommitted(_)
-            if config.commit != other.commit =>
+            if config.commit() != other.commit() =>
         {
             let (member, done) = spared.processed(1)?;
             if spared.commit().is_some_and(|(_, commit)| commit.id < done.id) {
@@ -135,7 +138,7 @@ pub(super) fn instead_of(
         GroupDecision::NotCommitted(_)
         | GroupDecision::CrashedBeforeCommit(_)
         | GroupDecision::PolledTooLate(_)
-            if config.commit != other.commit =>
+            if config.commit() != other.commit() =>
         {
             early_commit(spared).or_else(|| {
                 spared.decided(
@@ -245,7 +248,7 @@ fn early_commit(reading: &Reading<'_>) -> Option<Decision> {
     if !was_polled || reading.processed(1).is_some_and(|(_, done)| done.id < commit.id) {
         return None;
     }
-    match reading.group.config().commit {
+    match reading.group.config().commit() {
         CommitTime::Before => reading.decided((member, commit), GroupDecision::CommittedEarly),
         CommitTime::Auto => reading.decided((member, commit), GroupDecision::AutoCommitted),
         CommitTime::After => None,
@@ -255,6 +258,11 @@ fn early_commit(reading: &Reading<'_>) -> Option<Decision> {
 fn repeated(reading: &Reading<'_>) -> Option<Decision> {
     if reading.write.is_duplicated() {
         return retry::appended_again(&reading.write);
+    }
+    if let Some(decision) =
+        retry::sent_by_application(reading.write.run, Some(reading.write.record()))
+    {
+        return Some(decision);
     }
     let (member, again) = reading.processed(2)?;
     let mut polls = reading.events().filter(|(_, event)| reading.is_poll(&event.fact));
@@ -278,6 +286,13 @@ fn repeated(reading: &Reading<'_>) -> Option<Decision> {
         && exit.kind == DecisionKind::Group(GroupDecision::ExitedOnFailure(first_member))
     {
         return Some(exit);
+    }
+    let expiry = run.events().find(|event| {
+        (first_poll.id..second_poll.id).contains(&event.id)
+            && matches!(event.fact, Fact::OffsetExpired { partition, .. } if partition == reading.write.batch.partition)
+    });
+    if let Some(expiry) = expiry {
+        return reading.decided((member, expiry), |_| GroupDecision::OffsetExpired);
     }
     let (first_done_by, _) = reading.processed(1)?;
     let kind = if happened(second_poll, &|fact| {
@@ -324,14 +339,46 @@ fn repeated_part(run: &Timeline) -> Option<Decision> {
             }
             _ => return None,
         };
-        let before = run.state_at(position - 1);
-        let mut begun = before.group_named(group.name())?.records_in_progress();
-        let (_, record) = begun.find(|(consumer, _)| *consumer == member)?;
-        Reading::of_record(run, group, record)?.decided((member, event), kind)
+        last_record(run, group, member, position)?.decided((member, event), kind)
     })
 }
 
-fn is_late_poll(fact: &Fact) -> bool {
+/// Why a group has skipped a part of a record: a member had committed that poll when it crashed.
+fn skipped_part(run: &Timeline) -> Option<Decision> {
+    run.events().find_map(|event| {
+        let Fact::MemberStopped { member, how: Stop::Crash | Stop::PowerCut } = event.fact else {
+            return None;
+        };
+        let group =
+            run.last().groups().find(|group| group.members().any(|it| it.id.consumer == member))?;
+        let reading = last_record(run, group, member, run.position_of(event.id)?)?;
+        let has_skipped = group.missed_bytes(reading.write.record()) > 0
+            && group.config().commit() == CommitTime::Before;
+        reading.decided((member, event), GroupDecision::CommittedEarly).filter(|_| has_skipped)
+    })
+}
+
+/// The record that a member was processing before a position, or else the last one that it had polled.
+fn last_record<'a>(
+    run: &'a Timeline,
+    group: GroupStatus<'a>,
+    member: u8,
+    position: usize,
+) -> Option<Reading<'a>> {
+    let state = run.state_at(position - 1);
+    let before = state.group_named(group.name())?;
+    let begun = before.records_in_progress().find(|(consumer, _)| *consumer == member);
+    let polled = || {
+        let own = before.members().find(|it| it.id.consumer == member)?;
+        own.reading.iter().find_map(|(partition, reading)| {
+            let last = Offset(reading.position?.0.checked_sub(1)?);
+            Some(state.acting_leader(*partition)?.log.entry(last)?.record)
+        })
+    };
+    Reading::of_record(run, group, begun.map(|(_, record)| record).or_else(polled)?)
+}
+
+pub(super) fn is_late_poll(fact: &Fact) -> bool {
     matches!(fact, Fact::MemberGone { why: MemberGone::PolledTooLate, .. })
 }
 

@@ -13,7 +13,7 @@ use highwater_protocol::lag::Millis;
 use highwater_scenario::Timeline;
 
 use super::GroupDecision;
-use super::effects::{about_failed_record, exit, instead_of, keeps_key_order};
+use super::effects::{about_failed_record, exit, instead_of, is_late_poll, keeps_key_order};
 use super::reading::Reading;
 use crate::cause::outage::{self, Period, middle};
 use crate::cause::{Decision, DecisionKind, IsrSize};
@@ -93,7 +93,7 @@ pub(in crate::cause) fn of_change(
                 .then(|| spared.decided_at(position, kind))?
         }
         GroupDecision::NoCoordinator | GroupDecision::OffsetsBelowMinimum(_)
-            if config.commit == CommitTime::Auto && other.commit != CommitTime::Auto =>
+            if config.commit() == CommitTime::Auto && other.commit() != CommitTime::Auto =>
         {
             // A consumer that has stopped in the meantime did not go on reading.
             let (member, poll) = spared.find(&|fact| spared.is_poll(fact))?;
@@ -179,7 +179,9 @@ fn in_middle(reading: &Reading<'_>, wait: &Period) -> Option<Decision> {
     if let Some(ReadLimit::Broker(LimitedBy::Resource(broker, _))) = limit {
         return decided(GroupDecision::BrokerTooSlow(broker));
     }
-    if let (Some(ReadLimit::PollInterval), Some(member)) = (limit, reader) {
+    if let (Some(ReadLimit::PollInterval), Some(member)) = (limit, reader)
+        && reading.find(&is_late_poll).is_some()
+    {
         return decided(GroupDecision::PollsTooSlowly(member.id.consumer));
     }
     let is_busy = |member: &&GroupConsumer| !member.work.is_empty() || limit.is_some();
@@ -270,6 +272,10 @@ pub(in crate::cause) fn coordinator(
     group: GroupStatus<'_>,
 ) -> Option<GroupDecision> {
     let offsets = group.config().offsets;
+    let frozen = group.members().find_map(|member| member.frozen_coordinator(state));
+    if let Some(broker) = frozen.filter(|_| group.config().commit() != CommitTime::Auto) {
+        return Some(GroupDecision::FrozenCoordinator(broker));
+    }
     if state.acting_leader(offsets).is_none() {
         return Some(GroupDecision::NoCoordinator);
     }

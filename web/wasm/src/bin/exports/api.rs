@@ -221,7 +221,7 @@ impl ParsedScenario {
 
     fn checked(&self, settings: &str) -> Result<Settings, JsError> {
         let settings = overrides(settings)?;
-        settings.checked_kafka(&self.0)?;
+        settings.checked(&self.0)?;
         Ok(settings)
     }
 

@@ -1,0 +1,238 @@
+//! What a fault finds on its way under a load, beside measurements.
+
+use highwater_assessment::assessment::{Assessment, Measure, Status};
+use highwater_engine::{Command, Stop};
+use highwater_messages::Lang;
+use highwater_protocol::BrokerId;
+use highwater_scenario::Timeline;
+
+use crate::load::play;
+
+const TOPIC: &str = "topic t rf=3 min.insync.replicas=2";
+
+fn lost(run: &Timeline) -> u64 {
+    Assessment::of(run).number(Measure::Lost)
+}
+
+/// The leader is killed after a time, and returns.
+fn kill(setup: &str, traffic: &str, at: u64) -> Timeline {
+    play(&format!(
+        "brokers=3;{setup};traffic {traffic};wait {at}ms;stop 0 crash;wait 15s;traffic off;start 0;wait 5s"
+    ))
+}
+
+#[test]
+fn a_killed_leader_loses_what_it_did_on_kafka() {
+    let near = format!("set network.delay.ms=1;set replica.socket.receive.buffer.bytes=-1;{TOPIC}");
+    let far = format!("{near};slow 0 20ms");
+    // The least and the most that Kafka 4.4.0 lost, of records of 200 B.
+    for (links, rate, acks, measured) in [
+        (&near, 100, "1", 0..=0),
+        (&near, 1_000, "1", 0..=7),
+        (&near, 10_000, "1", 0..=0),
+        (&far, 100, "1", 2..=4),
+        (&far, 10_000, "1", 205..=395),
+        (&near, 100, "all", 0..=0),
+        (&far, 10_000, "all", 0..=0),
+        (&near, 100, "0", 2..=6),
+        (&near, 1_000, "0", 24..=68),
+        // Kafka lost 5 and 5, and 48 and 59.
+        (&far, 100, "0", 3..=10),
+        (&far, 1_000, "0", 30..=96),
+    ] {
+        // Record by record, the loss depends on when the last response has left.
+        let traffic = format!("{rate}/s record.size=200B acks={acks}");
+        let losses = [12_000, 12_005, 12_010, 12_020, 12_030, 12_500]
+            .map(|at| lost(&kill(links, &traffic, at)));
+        let mean = (losses.iter().sum::<u64>() + 3) / 6;
+        assert!(measured.contains(&mean), "{traffic} on {links}: {losses:?}");
+    }
+}
+
+#[test]
+fn the_loss_grows_with_the_rate_at_any_time_of_the_crash() {
+    for at in (0..1_000).step_by(90) {
+        let losses = [1_000, 2_000, 10_000, 100_000]
+            .map(|rate| lost(&kill(TOPIC, &format!("{rate}/s acks=1"), 3_000 + at)));
+        // Half of a round trip of 20 ms.
+        assert_eq!(losses, [10, 20, 100, 1_000], "at {at} ms");
+    }
+}
+
+#[test]
+fn doubling_a_rate_never_lowers_the_mean_loss() {
+    let total = |rate| {
+        (0..20)
+            .map(|at| lost(&kill(TOPIC, &format!("{rate}/s acks=1"), 1_000 + 7 * at)))
+            .sum::<u64>()
+    };
+    let totals = [50, 100, 200, 400, 800, 1_600].map(total);
+    assert!(totals.is_sorted() && totals[1] > 0, "{totals:?}");
+}
+
+#[test]
+fn an_automatic_commit_leaves_what_was_written_since_then() {
+    for at in [20_100, 20_900, 22_500, 24_900] {
+        let [single, load] = [100, 10_000].map(|rate| {
+            let script = format!("brokers=3;{TOPIC};group t consumers=1;traffic {rate}/s;wait {at}ms;stop g1 crash;start g2;wait 50s;traffic off");
+            Assessment::of(&play(&script)).number(Measure::Reprocessed) * 1_000 / rate
+        });
+        assert!(single.abs_diff(load) <= 100, "at {at} ms: the writes of {single} and {load} ms");
+    }
+}
+
+#[test]
+fn a_user_who_crashes_the_leader_of_a_live_run_loses_as_much_as_a_script() {
+    let mut run = play(&format!("brokers=3;{TOPIC};traffic 10000/s acks=1;wait 5s"));
+    let crash = Command::Stop(BrokerId(0), Stop::Crash);
+    for at in [2_000, 2_015, 3_400] {
+        run.select(highwater_scenario::BranchId(0));
+        let after = run.act(run.position_at(at), crash.clone()).unwrap();
+        assert!(!run.state_at(after).brokers()[0].is_up());
+        assert!(run.state_at(after - 1).brokers()[0].is_up());
+        run.advance(20_000).unwrap();
+        assert_eq!(lost(&run), 100, "at {at} ms");
+        run.undo();
+        assert_eq!(run.redo(), Some(after));
+    }
+}
+
+#[test]
+fn a_healthy_cluster_is_clear_at_any_load() {
+    for partitions in [1, 3, 6, 8, 32] {
+        for traffic in [
+            "2/s record.size=200B",
+            "10/s record.size=100B",
+            "1000/s record.size=100B",
+            "3000/s keys=1",
+            "3000/s keys=5",
+            "3000/s keys=1000000",
+            "50/s record.size=5MB",
+        ] {
+            let run = Assessment::of(&play(&format!(
+                "brokers=3;{TOPIC} partitions={partitions};traffic {traffic} to t;wait 20s;traffic off;wait 5s"
+            )));
+            let case = format!("{traffic} on {partitions}: {}", run.summary(Lang::En));
+            assert_eq!(run.status(), Status::Clear, "{case}");
+            assert!(run.outcome.ack_latency_p99 < Some(250), "{case}");
+        }
+    }
+}
+
+#[test]
+fn traffic_that_stops_has_written_its_rate_times_its_time() {
+    for (partitions, time) in [(1, 2_500), (6, 10_000), (24, 7_777)] {
+        let run = play(&format!(
+            "brokers=3;{TOPIC} partitions={partitions};traffic 24000/s to t;wait {time}ms;traffic off"
+        ));
+        // The first record is written at the start.
+        assert_eq!(run.outcome().acknowledged, 24 * time + 1);
+    }
+}
+
+#[test]
+fn an_overloaded_run_ends_with_its_script_and_counts_what_was_offered() {
+    for (rate, partitions) in [(130, 6), (150, 6), (300, 6), (150, 3), (70, 1)] {
+        let run = play(&format!(
+            "brokers=3 network.speed=125MB/s;{TOPIC} partitions={partitions};traffic {rate}MB/s to t;wait 60s"
+        ));
+        assert_eq!(run.last().now(), 60_000, "{rate} MB/s");
+        let outcome = run.outcome();
+        let (bytes, offered) = (outcome.bytes.unwrap(), 60_000_000 * rate);
+        let slowed = bytes.slowed.unwrap_or_default();
+        let counted = bytes.acknowledged
+            + bytes.rejected
+            + bytes.unknown
+            + slowed.expired
+            + slowed.never_sent;
+        assert!(counted.abs_diff(offered) <= offered / 50, "{rate} MB/s: {counted}");
+    }
+}
+
+#[test]
+fn the_longest_wait_stays_when_retention_overtakes_a_group() {
+    let hours = [13, 15, 20].map(|days| {
+        let run = play(&format!(
+            "brokers=3;{TOPIC} partitions=3;group t consumers=3 each=1ms;traffic 6000/s to t;wait {days}d"
+        ));
+        (run.last_clusters().waits()[0].longest + 1_800_000) / 3_600_000
+    });
+    // The group processes half of the traffic, and records are kept for seven days.
+    assert_eq!(hours, [156, 168, 168]);
+}
+
+/// What a member's crash skips and repeats, at each of several times.
+fn harms_of_crashes(group: &str, rate: u64) -> Vec<[u64; 2]> {
+    let harms = [20_000, 20_130, 20_500, 20_900, 21_400, 60_000].map(|at| {
+        let run = Assessment::of(&play(&format!(
+            "brokers=3;{TOPIC};group t consumers=1 {group};traffic {rate}/s;wait {at}ms;stop g1 crash;start g2;wait 60s"
+        )));
+        [Measure::Unprocessed, Measure::Reprocessed].map(|measure| run.number(measure))
+    });
+    harms.into()
+}
+
+#[test]
+fn the_crash_of_a_member_that_is_behind_harms_half_of_a_poll() {
+    assert_eq!(harms_of_crashes("each=1ms commit=before", 2_000), [[250, 0]; 6]);
+    assert_eq!(harms_of_crashes("each=1ms commit=after", 2_000), [[0, 250]; 6]);
+    // Kafka 4.4.0 skipped 20 to 456, and 203 on average.
+    assert_eq!(harms_of_crashes("each=2ms commit=before", 1_000), [[250, 0]; 6]);
+}
+
+#[test]
+fn the_crash_of_a_member_that_keeps_up_harms_no_more_than_a_poll() {
+    for commit in ["before", "after"] {
+        let group = format!("each=1ms workers=50 max.poll.records=10 commit={commit}");
+        let harms = harms_of_crashes(&group, 40_000);
+        let most = harms.iter().map(|[skipped, repeated]| skipped + repeated).max();
+        assert!(matches!(most, Some(1..=10)), "{group}: {harms:?}");
+    }
+}
+
+#[test]
+fn the_writes_that_expire_are_those_of_the_outage_less_the_delivery_timeout() {
+    // On Kafka 4.4.0, the ISR was below the minimum for 41 s.
+    for (rate, measured) in [(10, 226), (1_000, 21_100)] {
+        let run = Assessment::of(&play(&format!(
+            "brokers=3;set network.delay.ms=1;set delivery.timeout.ms=20000;set request.timeout.ms=5000;{TOPIC};\
+             traffic {rate}/s;wait 10s;stop 1,2 clean;until under-min-isr;wait 40s;start 1,2;wait 15s;traffic off;wait 10s"
+        )));
+        let failed = run.number(Measure::Rejected) + run.number(Measure::Unknown);
+        assert!(failed.abs_diff(measured) <= measured / 6, "{rate}/s: {failed}");
+    }
+}
+
+#[test]
+fn a_lost_source_costs_what_was_on_its_way_to_the_mirror() {
+    let fail_over = |traffic: &str, at: u64| {
+        lost(&play(&format!(
+            "brokers=3;{TOPIC};mirror link.delay.ms=90;traffic {traffic} record.size=100B;wait {at}ms;\
+             stop source crash;failover;wait 2s"
+        )))
+    };
+    let times = || (0..10).map(|index| 5_000 + 110 * index);
+    let single = times().map(|at| fail_over("100/s", at)).sum::<u64>() / 10;
+    for at in times() {
+        let load = fail_over("1000/s", at);
+        assert!((8 * single..=12 * single).contains(&load), "{load} and {single} at {at} ms");
+    }
+}
+
+#[test]
+fn the_number_of_partitions_changes_no_amount() {
+    let assess = |partitions: u32, rest: &str| {
+        Assessment::of(&play(&format!(
+            "brokers=3;topic t partitions={partitions} rf=3 min.insync.replicas=2;\
+             traffic 30000/s to t keys=1000000 {rest}"
+        )))
+    };
+    for (rest, measure) in [
+        (";wait 30s", Measure::Acknowledged),
+        ("acks=1;wait 10s;stop 0 crash;wait 20s", Measure::Lost),
+        (";wait 20s;stop 0 crash;wait 30s", Measure::NeverSent),
+    ] {
+        let [few, many] = [3, 96].map(|count| assess(count, rest).amount(measure).number());
+        assert!(few > 0 && few.abs_diff(many) <= few / 5, "{measure:?}: {few} and {many}");
+    }
+}
