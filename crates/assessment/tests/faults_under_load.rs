@@ -236,3 +236,10 @@ fn the_number_of_partitions_changes_no_amount() {
         assert!(few > 0 && few.abs_diff(many) <= few / 5, "{measure:?}: {few} and {many}");
     }
 }
+
+#[test]
+fn an_application_blocks_for_no_longer_than_its_run() {
+    let run = play(&format!("brokers=3 send=sync;{TOPIC};traffic 20000/s producers=1;wait 10s"));
+    let blocked = run.outcome().blocked.expect("it falls behind its rate").time;
+    assert!((9_000..=run.last().now()).contains(&blocked), "{blocked}");
+}

@@ -29,6 +29,14 @@ impl Cluster {
         shortfall.time.saturating_sub(shortfall.counted_until.saturating_sub(self.now))
     }
 
+    /// For how long `send()` has blocked so far.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn blocked_time(&self) -> Millis {
+        let shortfall = self.traffic().shortfall();
+        shortfall.blocked.saturating_sub(shortfall.blocked_until.saturating_sub(self.now))
+    }
+
     /// Whether the run would have gone differently if traffic without a number of producers had come from a few.
     #[doc(hidden)]
     #[must_use]

@@ -133,6 +133,9 @@ impl Cluster {
                 && it.flow.is_behind
                 && !it.flow.is_in_sync
         };
+        if self.hosts.storage.transfers.is_empty() {
+            return false;
+        }
         let Some(replica) = self.replica(leader, partition) else { return false };
         let committed = replica.log.high_watermark();
         let is_ahead = |state: &Leadership| {

@@ -11,6 +11,7 @@ use highwater_protocol::bandwidth::time_for;
 use highwater_protocol::batching::{OPEN_AFTER_KILL, unfetched_time};
 use highwater_protocol::keyless::scaled;
 use highwater_protocol::lag::Millis;
+use highwater_protocol::produce::Acks;
 use highwater_protocol::sorting::SharedSort;
 use highwater_protocol::{BrokerId, BrokerSet, PartitionId};
 
@@ -96,10 +97,8 @@ impl Cluster {
 
     /// Whether a leader has yet to learn that its ISR has become too small.
     fn falls_below_minimum(&self, partition: PartitionId, leader: BrokerId) -> bool {
-        let least = usize::from(self.min_insync_replicas(partition));
-        let known = self.replica(leader, partition).and_then(|replica| replica.leadership());
-        known.is_some_and(|known| known.isr.committed().len() >= least)
-            && self.registration(partition).is_some_and(|state| state.isr.len() < least)
+        self.broker(leader).is_some_and(|leader| self.admits(leader, partition, Acks::All))
+            && self.is_under_min_isr(partition)
     }
 
     fn plan_for_command(&mut self, command: &Command, out: &mut Vec<Event>) {

@@ -153,14 +153,14 @@ fn is_slowed(
 pub(super) fn value(run: &Timeline, measure: Measure) -> u64 {
     let clusters =
         [run.last_clusters().source()].into_iter().chain(run.pair().map(|pair| pair.target));
-    let shortfalls = clusters.map(|cluster| cluster.traffic().shortfall());
+    let shortfalls = clusters.clone().map(|cluster| cluster.traffic().shortfall());
     let in_unit = |bytes| {
         Amount::in_unit(0, bytes, run.last_clusters().source().ledger().record_unit()).number()
     };
     match measure {
         Measure::Expired => in_unit(shortfalls.map(|shortfall| shortfall.expired).sum()),
         Measure::NeverSent => in_unit(shortfalls.map(|shortfall| shortfall.never_sent).sum()),
-        Measure::Blocked => shortfalls.map(|shortfall| shortfall.blocked).sum(),
+        Measure::Blocked => clusters.map(|cluster| cluster.blocked_time()).sum(),
         Measure::SendTimeouts => shortfalls.map(|shortfall| shortfall.timeouts).sum(),
         Measure::SourceWait => shortfalls.map(|shortfall| shortfall.source_wait).fold(0, Ord::max),
         _ => shortfalls

@@ -51,7 +51,7 @@ impl BlockedWrites {
     /// `None` if `send()` has never blocked.
     pub(super) fn of<'a>(clusters: impl IntoIterator<Item = &'a Cluster>) -> Option<BlockedWrites> {
         let all = clusters.into_iter().filter_map(|cluster| {
-            let Shortfall { first_block, blocked, never_sent, timeouts, source_wait, .. } =
+            let Shortfall { first_block, never_sent, timeouts, source_wait, .. } =
                 cluster.traffic().shortfall();
             Some(BlockedWrites {
                 cause: match first_block?.cause {
@@ -61,7 +61,7 @@ impl BlockedWrites {
                     BlockCause::Ack => BlockedBy::Ack,
                 },
                 after: first_block?.after,
-                time: blocked,
+                time: cluster.blocked_time(),
                 never_sent,
                 timeouts,
                 source_wait,
