@@ -75,6 +75,8 @@ pub struct Assessment {
     pub writes_one_copy: bool,
     /// The records that the producer gave up, and that may have been written.
     pub timed_out: u64,
+    /// The bytes that wait for their acks only because a simulated record stands for many batches.
+    acked_meanwhile: u64,
     /// Whether whole logs were lost. A script without traffic writes too few records to say so.
     pub lost_logs: LostLogs,
     /// Whether a lost record was sent with `acks=0`.
@@ -201,6 +203,7 @@ impl Assessment {
             partitioning: Partitioning::of(active),
             writes_one_copy: outage::time(&periods, &|service| service.writes_one_copy)
                 >= least_time,
+            acked_meanwhile: clusters.active().bytes_acked_meanwhile(),
             timed_out: timed_out(source) + clusters.pair().map_or(0, |pair| timed_out(pair.target)),
             lost_logs: if has_loss && run.is_live() && !outcome.has_failed_over() {
                 LostLogs::of(source)

@@ -14,8 +14,12 @@ use highwater_scenario::Timeline;
 pub fn paragraph(run: &Timeline, lang: Lang) -> Option<String> {
     let state = run.last_clusters().source();
     let java = state.kafka().client_release()?;
-    let sentences =
-        [producer(run, java, lang), assumed_producers(state, lang), consumers(state, java, lang)];
+    let sentences = [
+        producer(run, java, lang),
+        assumed_producers(state, lang),
+        large_records(state, lang),
+        consumers(state, java, lang),
+    ];
     let sentences = Vec::from_iter(sentences.into_iter().flatten());
     (!sentences.is_empty()).then(|| sentences.join(" "))
 }
@@ -39,6 +43,12 @@ fn assumed_producers(state: &Cluster, lang: Lang) -> Option<String> {
     let producers = state.traffic().assumed_producers().find(|it| *it != Producers::ONE)?;
     let size = capacity::exact_size(producers.batch_size.into());
     Some(words::assumes_producers(lang, grouped(producers.count.into()), size))
+}
+
+fn large_records(state: &Cluster, lang: Lang) -> Option<String> {
+    let size = state.traffic().plans().map(|plan| plan.record_bytes()).max()?;
+    (size > Producers::BATCH_SIZE_MAX.into())
+        .then(|| words::assumes_large_records(lang, capacity::size(size)))
 }
 
 fn consumers(state: &Cluster, java: Release, lang: Lang) -> Option<String> {

@@ -166,7 +166,10 @@ impl Comparison {
     fn measures(&self, is_worse_now: bool, weights: &[Weight]) -> Vec<Measure> {
         let is_meant = |difference: &&Difference| {
             // The clause about the block says enough.
-            if difference.measure == Measure::SendTimeouts && self.differs_in(Measure::Blocked) {
+            let blocked = self.difference(Measure::Blocked);
+            if difference.measure == Measure::SendTimeouts
+                && blocked.is_some_and(|blocked| blocked.is_worse_now == is_worse_now)
+            {
                 return false;
             }
             difference.is_worse_now == is_worse_now && weights.contains(&difference.weight)

@@ -208,3 +208,24 @@ fn a_group_can_have_32_consumers_and_a_topic_256_partitions() {
         "brokers=3;{TOPIC} partitions=256;group t consumers=32;traffic 10000/s to t;wait 40s;stop g32 clean;wait 10s;expect reader t-255 = g31"
     ));
 }
+
+#[test]
+fn a_write_that_fails_in_send_is_no_gain() {
+    let scenario = crate::support::script(
+        "topic t rf=3 min.insync.replicas=2;traffic 1000/s;wait 5s;stop 1,2 clean;wait 60s;start 1,2;wait 60s",
+    );
+    let comparison = crate::support::compare(&scenario, "", "max.block.ms=0");
+    assert_eq!(comparison.gains(), [Measure::Blocked]);
+    assert_eq!(comparison.costs(), [Measure::SendTimeouts]);
+}
+
+#[test]
+fn a_result_says_that_the_defaults_reject_large_records() {
+    for (size, is_said) in [("1MB", false), ("10MB", true)] {
+        let run = crate::load::play(&format!(
+            "brokers=3;topic t rf=3;traffic 2/s record.size={size};wait 5s"
+        ));
+        let clients = highwater_assessment::clients::paragraph(&run, Lang::En).unwrap();
+        assert_eq!(clients.contains("max.request.size"), is_said, "{clients}");
+    }
+}

@@ -243,3 +243,94 @@ fn an_application_blocks_for_no_longer_than_its_run() {
     let blocked = run.outcome().blocked.expect("it falls behind its rate").time;
     assert!((9_000..=run.last().now()).contains(&blocked), "{blocked}");
 }
+
+/// A measure of a text with `AT` at several times: record by record, and as the load of one producer.
+fn both_ways(text: &str, measure: fn(&Assessment) -> u64) -> [Vec<u64>; 2] {
+    ["", "producers=1"].map(|producers| {
+        let at = |time: u64| {
+            let text = text.replace("PRODUCERS", producers).replace("AT", &format!("{time}ms"));
+            let run = Assessment::of(&play(&text));
+            assert_eq!(run.outcome.bytes.is_some(), !producers.is_empty(), "{text}");
+            measure(&run)
+        };
+        [3_000, 3_137, 3_290, 3_411, 3_533, 3_702, 3_869].map(at).to_vec()
+    })
+}
+
+#[test]
+fn the_crash_of_a_member_that_keeps_up_harms_a_part_of_a_poll_at_any_time() {
+    for (commit, partitions) in [("before", 1), ("before", 3), ("after", 1), ("after", 3)] {
+        let text = format!(
+            "brokers=3;{TOPIC} partitions={partitions};group t consumers=1 each=18ms commit={commit};\
+             traffic 50/s to t PRODUCERS;wait AT;stop g1 crash;wait 1s;traffic off;start g2;wait 60s"
+        );
+        let [singles, loads] = both_ways(&text, |run| {
+            run.number(Measure::Unprocessed) + run.number(Measure::Reprocessed)
+        });
+        let mean = singles.iter().sum::<u64>() / 7;
+        assert!(loads.iter().all(|load| load.abs_diff(mean) <= 4), "{text}: {singles:?} {loads:?}");
+        assert!(mean > 4, "{text}: {singles:?}");
+    }
+}
+
+#[test]
+fn writes_that_a_log_has_expire_one_by_one_too() {
+    for fault in ["freeze 1;wait 7s;resume 1", "stop 1 crash;wait 7s;start 1"] {
+        let text = format!(
+            "brokers=3;set request.timeout.ms=3000;set delivery.timeout.ms=5000;{TOPIC};\
+             traffic 50/s PRODUCERS;wait AT;{fault};wait 5s;traffic off;wait 5s"
+        );
+        let [singles, loads] = both_ways(&text, |run| run.number(Measure::Unknown));
+        // A batch has 16 records, and expires as a whole.
+        let is_near = |(single, load): (&u64, &u64)| single.abs_diff(*load) <= 16 + single / 10;
+        assert!(singles.iter().zip(&loads).all(is_near), "{fault}: {singles:?} {loads:?}");
+    }
+}
+
+#[test]
+fn a_short_delivery_timeout_fails_only_the_writes_of_an_outage_with_many_partitions() {
+    let failed = |fault: &str| {
+        let run = Assessment::of(&play(&format!(
+            "brokers=3;set request.timeout.ms=3000;set delivery.timeout.ms=5000;{TOPIC} partitions=128;\
+             traffic 1000/s to t keys=100000;wait 20s;{fault};wait 30s"
+        )));
+        run.number(Measure::Rejected) + run.number(Measure::Unknown)
+    };
+    assert_eq!(failed("wait 1s"), 0);
+    let after_outage = failed("freeze 1;wait 8s;resume 1");
+    assert!((2_700..=4_000).contains(&after_outage), "{after_outage}");
+}
+
+#[test]
+fn an_application_sends_only_its_one_record_again() {
+    let text = format!(
+        "brokers=3 send=resend;{TOPIC} partitions=3;\
+         traffic 300/s to t PRODUCERS;wait AT;freeze 1;wait 7s;resume 1;wait 2s;traffic off;wait 2s"
+    );
+    assert_eq!(both_ways(&text, |run| run.number(Measure::Duplicated)), [[1; 7]; 2]);
+}
+
+#[test]
+fn a_leader_whose_disk_fills_loses_as_much_as_a_killed_one() {
+    for acks in ["1", "0"] {
+        let traffic = format!("1000/s acks={acks}");
+        let filled =
+            play(&format!("brokers=3;{TOPIC};disk-size 0 10MB;traffic {traffic};wait 40s"));
+        let (found, killed) = (lost(&filled), lost(&kill(TOPIC, &traffic, 11_000)));
+        assert!(found > 0 && found.abs_diff(killed) <= killed / 2, "{found} and {killed}");
+    }
+}
+
+#[test]
+fn a_healthy_load_ends_with_the_writes_of_one_ack_waiting() {
+    let run = Assessment::of(&play(&format!("brokers=3;{TOPIC};traffic 1000/s;wait 20s")));
+    let waiting = run.number(Measure::Waiting);
+    assert!((100..=150).contains(&waiting), "{waiting}");
+}
+
+#[test]
+fn a_slowdown_is_given_in_the_unit_of_its_traffic() {
+    let text = format!("brokers=3;{TOPIC};traffic 10000/s record.size=200B producers=1;wait 1min");
+    let summary = Assessment::of(&play(&text)).summary(Lang::En);
+    assert!(summary.contains("from 10,000/s to 4,050/s"), "{summary}");
+}

@@ -24,6 +24,7 @@ mod group;
 mod group_admission;
 mod hosts;
 mod long_run;
+mod member_crash;
 mod membership;
 mod offsets_expiry;
 mod producer;
@@ -66,7 +67,7 @@ use crate::client::reader::ConsumerClient;
 use crate::command::Node;
 use crate::config::ClusterConfig;
 use crate::controller::ControllerNode;
-use crate::effects::Effects;
+use crate::effects::{Effects, Timer};
 use crate::event::Event;
 use crate::host::Hosts;
 use crate::ledger::Ledger;
@@ -174,6 +175,9 @@ impl Cluster {
             Task::Timer(timer, cause) => {
                 kind = self.kind_of_timer(timer);
                 self.fire(timer, &mut Handling::of(cause, out));
+                if matches!(timer, Timer::Client(..)) && !self.is_producer_idle() {
+                    kind = StepKind::Other;
+                }
             }
         }
         if !self.unread.is_empty() {

@@ -240,7 +240,7 @@ impl<'a> GroupStatus<'a> {
         self.results().times_done(self.cluster.ledger.outside.event_of(record))
     }
 
-    /// The bytes of a record that retention deleted before the group processed them.
+    /// The bytes of a record that the group has missed, because retention deleted them or a crash skipped them.
     #[doc(hidden)]
     #[must_use]
     pub fn missed_bytes(self, record: RecordId) -> u64 {

@@ -162,6 +162,8 @@ pub struct Ledger {
     pub(crate) waits: SmallMap<Subscriber, WaitLog>,
     /// When the application first sent a record that an outbox has sent again, or that a mirror has copied.
     pub(crate) first_send_times: SmallMap<RecordId, Millis>,
+    /// The bytes of a batch that have expired after a log got it, by the batch's first record.
+    pub(crate) expired_parts: SmallMap<RecordId, u64>,
 }
 
 impl Ledger {

@@ -37,7 +37,7 @@ pub enum Handover {
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
 pub struct Processing {
     pub(crate) done: SmallMap<RecordId, u32>,
-    /// What retention had deleted of a record with a size before it was processed for the first time, the second, and so on.
+    /// What was left out of a record with a size when it was processed for the first time, the second, and so on.
     pub(crate) missed_bytes: SmallMap<(RecordId, u32), u64>,
     /// The bytes that were processed of a record with a size before the group moved elsewhere.
     pub(crate) processed_parts: SmallMap<RecordId, u64>,

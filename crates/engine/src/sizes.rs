@@ -117,16 +117,23 @@ impl Sizes {
         }
     }
 
+    /// Makes the newest record so many bytes of another one.
+    pub(crate) fn push_part(&mut self, newest: RecordId, other: RecordId, bytes: u64) {
+        self.push_like(newest, other);
+        self.resize(newest, bytes);
+    }
+
     /// Moves bytes from the records of a batch that no log has to the newest record.
     pub(crate) fn split_off(&mut self, first: RecordId, count: u32, newest: RecordId, bytes: u64) {
-        let records = first.0..first.0 + count;
-        let rest = records.clone().map(|id| self.of(RecordId(id))).sum::<u64>() - bytes;
-        self.push_like(newest, first);
-        let shares = records.zip(0..).map(|(id, index)| (id, (rest + index) / u64::from(count)));
-        for (id, bytes) in shares.chain([(newest.0, bytes)]) {
-            let size = &mut self.0[id as usize];
-            (size.bytes, size.weight, size.original) = (bytes, bytes, bytes);
-        }
+        let records = (first.0..first.0 + count).map(RecordId);
+        let rest = records.clone().map(|id| self.of(id)).sum::<u64>() - bytes;
+        self.push_part(newest, first, bytes);
+        records.zip(0..).for_each(|(id, index)| self.resize(id, (rest + index) / u64::from(count)));
+    }
+
+    fn resize(&mut self, record: RecordId, bytes: u64) {
+        let size = &mut self.0[record.0 as usize];
+        (size.bytes, size.weight, size.original) = (bytes, bytes, bytes);
     }
 
     /// The size of each of Kafka's records in a record.

@@ -5,11 +5,11 @@
 #[must_use]
 pub fn record_label(name: &str) -> String {
     let lettered = || {
-        // A copy that the application has sent again has primes.
-        if let Some((original, primes)) = name.split_once('\'').filter(|_| name.starts_with('#')) {
-            return Some(format!("{}'{primes}", record_label(original)));
-        }
         let rest = name.strip_prefix('#')?;
+        // A copy that the application has sent again has primes.
+        if let Some(end) = name.bytes().position(|byte| byte == b'\'') {
+            return Some(record_label(&name[..end]) + &name[end..]);
+        }
         let (first, place) = rest.split_once('+').unwrap_or((rest, "0"));
         let first: u32 = first.parse().ok()?;
         Some(match place {

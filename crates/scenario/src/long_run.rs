@@ -69,7 +69,8 @@ impl Scenario {
         {
             return false;
         }
-        let (brokers, has_sizes) = (config.brokers.len() as u64, self.has_sizes());
+        let brokers = config.brokers.len() as u64;
+        let has_sizes = config.capacity.sizes_all_traffic || !config.capacity.preloads.is_empty();
         let (mut repetitions, mut time) = (vec![1], 0);
         for statement in &self.script {
             let times: u64 = repetitions.last().copied().unwrap_or(1);

@@ -12,6 +12,7 @@ mod loss;
 mod measure;
 pub(crate) mod metadata;
 mod outage;
+mod producer;
 pub(crate) mod release;
 mod retry;
 mod sequence;
@@ -34,6 +35,7 @@ pub use decision::{Decision, IsrSize};
 pub(crate) use election::leaderless;
 pub use group::GroupDecision;
 pub use kind::{DecisionKind, Question};
+pub use producer::ProducerDecision;
 pub(crate) use sequence::sequence;
 pub(crate) use wording::capitalized;
 

@@ -208,3 +208,29 @@ fn the_cause_of_a_growing_lag_is_shown_after_it_has_grown() {
     let decision = storyboard.cause().unwrap().decisions().next().unwrap();
     assert!(run.time_at(decision.position) > 30 * 60_000);
 }
+
+#[test]
+fn a_setting_of_the_producer_is_the_cause_of_what_it_changes() {
+    const FREEZE: &str = "wait 5s;freeze 1;wait 7s;resume 1;wait 5s";
+    const OUTAGE: &str = "wait 5s;stop 1,2 clean;wait 60s;start 1,2;wait 60s";
+    for (rate, fault, setting, words) in [
+        (
+            1_000,
+            FREEZE,
+            "linger.ms=100",
+            "the requests queued; with linger.ms=100, each batch waited",
+        ),
+        (10, FREEZE, "send=sync", "without waiting for the last ack; with send=sync"),
+        (10, FREEZE, "send=resend", "left every retry to the producer; with send=resend"),
+        (1_000, OUTAGE, "source.waits=true", "with source.waits=true, the source kept"),
+        (1_000, OUTAGE, "max.block.ms=0", "with max.block.ms=0, send() failed at once"),
+        (100, OUTAGE, "delivery.timeout.ms=40000", "writes expired after waiting for 40 s"),
+    ] {
+        let text = format!(
+            "scenario s;cluster kafka=4.4 brokers=3;topic t rf=3 min.insync.replicas=2;traffic {rate}/s;{fault};traffic off;wait 9s"
+        );
+        let scenario = Rc::new(Scenario::parse(&text.replace(';', "\n")).unwrap());
+        let now = Timeline::run(scenario, Settings::read(setting).unwrap()).unwrap();
+        assert_cause(&Storyboard::new(now, Some(Settings::NONE)), words);
+    }
+}

@@ -126,7 +126,8 @@ measures! {
         |run| {
             let is_counted = run.bytes().record_size.is_none();
             let records = if is_counted { run.outcome.unknown.saturating_sub(run.timed_out) } else { 0 };
-            run.sized(records, run.bytes().unknown - run.bytes().timed_out).filter(|_| run.is_live)
+            let bytes = run.bytes().unknown - run.bytes().timed_out;
+            run.sized(records, bytes.saturating_sub(run.acked_meanwhile)).filter(|_| run.is_live)
         };
     /// Records that the leader's log has more than once, or some replica's if there is no leader.
     Duplicated = "duplicated", ServiceHarm, Always, text(Label::OutcomeDuplicated),

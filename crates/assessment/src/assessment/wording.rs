@@ -8,7 +8,7 @@ use highwater_protocol::produce::Acks;
 use highwater_scenario::availability::OutageCause;
 use highwater_scenario::outcome::LostLogs;
 
-use super::value::COARSE_MS;
+use super::value::{COARSE_MS, Unit, Value};
 use super::{
     Assessment, Harm, Measure, OUTAGE_MS, Outages, Status, Undecided, WaitsFor, coarse_duration,
     short_duration, times_differ,
@@ -105,6 +105,9 @@ impl Assessment {
                 if measure == Measure::Lag && lag.number == 0 && self.effects.has_unknown_lag =>
             {
                 "–".to_owned()
+            }
+            Some(Value { number, unit: Unit::Rate }) => {
+                capacity::write_rate(number, self.outcome.bytes.and_then(|it| it.record_size))
             }
             Some(value) => value.text(lang),
             None => "–".to_owned(),

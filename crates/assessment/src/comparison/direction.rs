@@ -125,6 +125,10 @@ impl Direction<'_> {
             }
             // A record that waits for its ack reaches consumers no sooner.
             Measure::ReadDelay => both(&|run| run.read_delay.is_some()),
+            // A write that fails in `send()` is not sent either.
+            Measure::NeverSent => {
+                better.number(Measure::SendTimeouts) <= worse.number(Measure::SendTimeouts)
+            }
             Measure::OneSided => !self.is_lucky_timing(),
             Measure::LongestWait => worse.wait_adds_to_outages() && self.are_waits_comparable(),
             Measure::MeanWait => {

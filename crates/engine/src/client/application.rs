@@ -66,12 +66,9 @@ impl Producer {
 
     /// `send()` has taken a record, so the application goes on with those that its source has kept.
     pub(super) fn catch_up(&mut self, first: PartitionId, turn: &mut Turn<'_>) {
-        let has_room =
-            self.traffic.sources.get(&first).is_some_and(|it| !it.blocking.has_blocked());
-        for _ in (0..CATCH_UP_RECORDS).filter(|_| has_room) {
-            if !self.write_from_source(first, turn) {
-                return;
-            }
+        let blocking = self.traffic.sources.get(&first).map(|source| &source.blocking);
+        if blocking.is_some_and(|it| it.backlog > 0 && !it.has_blocked()) {
+            (0..CATCH_UP_RECORDS).all(|_| self.write_from_source(first, turn));
         }
     }
 

@@ -58,6 +58,9 @@ impl Producer {
         append: Option<Append>,
         turn: &mut Turn<'_>,
     ) {
+        if turn.ledger.has_sizes() {
+            self.expire_before_ack(batch, turn);
+        }
         self.pending.remove(&batch);
         let queue = &mut self.accumulator.queues[queue];
         queue.in_flight.retain(|sent| sent.batch != batch);

@@ -83,7 +83,7 @@ impl Producer {
             .filter(|_| !turn.ledger.has_sizes() || self.reserve_leader(to, batch, turn));
         let partition = self.accumulator.queues[queue].partition;
         if request.is_some() && turn.hosts.storage.admitting_leaders.get(&partition) == Some(&to) {
-            self.expire_oldest(batch, turn);
+            self.expire_unappended(batch, turn);
         }
         let state = &mut self.accumulator.queues[queue];
         let (Some(request), Some(pending)) = (request, self.pending.get_mut(&batch)) else {

@@ -263,6 +263,9 @@ impl Producer {
             // Slowed producers expire their writes in the buffer.
             let is_divisible = bytes > open.pipeline.record_bytes
                 && !traffic.buffers.contains_key(&partition)
+                // The writes of a healthy partition have not waited for their simulated record.
+                && (turn.config.delivery_timeout(open.client) >= Some(2 * interval)
+                    || traffic.sources.values().any(|source| source.stalled().any(|id| id == partition)))
                 && !turn.config.counts_steps;
             period =
                 is_divisible.then(|| (open.written.0.saturating_sub(interval), open.written.1));

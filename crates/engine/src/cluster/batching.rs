@@ -4,6 +4,7 @@
 use highwater_protocol::backpressure::SlowestReplica;
 use highwater_protocol::bandwidth::{LimitedBy, Share};
 use highwater_protocol::batching::RoundTrips;
+use highwater_protocol::keyless::scaled;
 use highwater_protocol::lag::Millis;
 use highwater_protocol::produce::Acks;
 use highwater_protocol::{BrokerId, PartitionId};
@@ -32,6 +33,25 @@ impl Cluster {
         let (commit, slowest) =
             followers.map(|id| (round_trip(id), id)).max().unwrap_or((0, leader));
         Some(Path { leader, slowest, trips: RoundTrips { leader: 2 * delay, commit }.with(acks) })
+    }
+
+    /// The bytes of simulated records that have just been sent, and that Kafka would have acknowledged already.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn bytes_acked_meanwhile(&self) -> u64 {
+        let ack_time = self.traffic().usual_wait() + 4 * self.config.timings.network_delay;
+        let sent = self.producer.pending.iter().filter(|(_, pending)| pending.to.is_some());
+        let recent = sent.map(|(id, _)| self.ledger.batch(*id)).filter(|batch| {
+            self.now <= self.ledger.sent_at(batch.first) + ack_time
+                && self.accepts_writes(batch.partition, batch.acks)
+        });
+        let acked = |record| {
+            let size = self.ledger.size_of(record);
+            let time = self.ledger.time_to_write(record, size);
+            let waiting = scaled(size, ack_time.min(time), time.max(1));
+            size - waiting.max(self.ledger.size_of_one(record))
+        };
+        recent.map(|batch| acked(batch.first)).sum()
     }
 
     /// Whether the round trips limit an application. The brokers of a generation handle requests concurrently.

@@ -32,6 +32,7 @@ impl Cluster {
     pub(super) fn hand_over(&mut self, under_way: InFlight, handling: &mut Handling<'_>) {
         if let Node::Broker(id) = under_way.to
             && !self.hosts.faults.is_empty()
+            && !self.refinement.is_under_way()
         {
             self.write_records(id, &under_way.message, handling);
         }

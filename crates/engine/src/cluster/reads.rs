@@ -2,7 +2,6 @@
 
 use highwater_protocol::backpressure::consumer_id;
 use highwater_protocol::bandwidth::{Flow, LimitedBy, Share, bytes_in, time_for};
-use highwater_protocol::group::AUTO_COMMIT_INTERVAL;
 use highwater_protocol::keyless::{least_where, scaled};
 use highwater_protocol::lag::Millis;
 use highwater_protocol::log::{Entry, ReplicaLog};
@@ -12,7 +11,6 @@ use super::Cluster;
 use crate::client::member::GroupConsumer;
 use crate::command::Node;
 use crate::consumer::{LogEdge, Seeking};
-use crate::group::CommitTime;
 use crate::reads::{Read, ReadBefore, ReadDemand, ReadLimit};
 use crate::wait_log::Subscriber;
 
@@ -315,101 +313,6 @@ impl Cluster {
                     self.group_at(group).owner_of(partition).filter(|member| member.work.is_empty())
             {
                 self.at_member(member.id.consumer, GroupConsumer::go_on);
-            }
-        }
-    }
-
-    /// A member that keeps up, and commits automatically, repeats the writes since its last commit. That commit and the crash
-    /// both fall within simulated records.
-    fn divide_at_auto_commit(&mut self, id: u8) {
-        let member = self.members().iter().find(|member| member.id.consumer == id);
-        let Some(member) = member.filter(|it| it.applies_duplicates()) else { return };
-        let Some(time) = member.time_since_auto_commit(self.now) else { return };
-        let (group, sizes) = (self.group_at(member.group), &self.ledger.sizes);
-        let (mut added, mut spared) = (0, Vec::new());
-        for (source, load) in self.divisible_loads().map(|(source, load, _)| (source, load)) {
-            let id = load.partition;
-            let reading = member.reading.get(&id).filter(|reading| !reading.is_paused);
-            let (Some(reading), Some(leader)) = (reading, self.acting_leader(id)) else { continue };
-            let Some((from, to)) = group.committed(id).zip(reading.position) else { continue };
-            if to < leader.log.high_watermark() || group.read_limit(id).is_some() {
-                continue;
-            }
-            let records = leader.log.range(from, to).iter().map(|entry| entry.record);
-            let mut processed = records.filter(|record| group.times_done(*record) == 1).peekable();
-            let first = processed.peek().copied();
-            let simulated: u64 = processed.map(|record| sizes.of(record)).sum();
-            let repeated = bytes_in(load.accepted, time.min(self.now - source.started_at()));
-            added += repeated.saturating_sub(simulated);
-            // If more than a part of the first record is too much, the commits have been failing.
-            let excess = simulated.saturating_sub(repeated.max(source.plan.record_bytes()));
-            spared
-                .extend(first.filter(|it| (1..sizes.of(*it)).contains(&excess)).zip(Some(excess)));
-        }
-        let index = member.group;
-        let results = &mut self.ledger.outside.groups[index];
-        results.repeated_bytes += added;
-        results.missed_bytes.extend(spared.into_iter().map(|(record, bytes)| ((record, 2), bytes)));
-    }
-
-    /// A simulated record stands for many polls. A member that crashes in one is assumed to be halfway between two commits.
-    pub(super) fn lose_read_progress(&mut self, id: u8) {
-        self.divide_at_auto_commit(id);
-        let member = self.members().iter().find(|member| member.id.consumer == id);
-        let Some(member) = member else { return };
-        let (group, commit) = (member.group, self.group_at(member.group).config().commit());
-        let (applies_duplicates, work) = (member.applies_duplicates(), member.work.clone());
-        let polled = |partition| work.iter().filter(move |task| task.partition == partition);
-        let storage = &mut self.hosts.storage;
-        let busy = Vec::from_iter(storage.read_demands.iter().filter(|demand| {
-            let has_polled =
-                commit != CommitTime::Auto && polled(demand.partition).next().is_some();
-            demand.flow.follower == consumer_id(id)
-                && demand.poll > 0
-                && demand.limit.map_or(has_polled, |limit| limit == ReadLimit::Processing)
-        }));
-        for demand in &busy {
-            let read = storage.reads.get_mut(&(demand.subscriber, demand.partition));
-            let Some(read) = read else { continue };
-            let first = polled(demand.partition).next();
-            let Some(record) = first.map(|task| task.record).or(read.next) else { continue };
-            let (sizes, results) = (&self.ledger.sizes, &mut self.ledger.outside.groups[group]);
-            let (size, least) = (sizes.of(record), sizes.record_bytes(Some(record)));
-            if size <= least {
-                continue;
-            }
-            let mut poll = demand.poll / busy.len() as u64;
-            if commit == CommitTime::Auto {
-                poll = poll.max(bytes_in(read.rate, AUTO_COMMIT_INTERVAL));
-            } else if demand.limit.is_none() {
-                // A member that keeps up polls what has arrived during its last commit.
-                poll = poll.min(bytes_in(demand.write_rate, 4 * self.config.timings.network_delay));
-            }
-            let (half, ahead) = ((poll / 2).clamp(least, size), read.ahead.max(0).cast_unsigned());
-            match (commit, first) {
-                (CommitTime::Before, None) => {
-                    let bytes = half.min(size.saturating_sub(ahead));
-                    (read.ahead, read.missed) =
-                        ((ahead + bytes).cast_signed(), read.missed + bytes);
-                }
-                (CommitTime::Before, Some(_)) => {
-                    let skipped = half / polled(demand.partition).count() as u64;
-                    results.processed_parts.extend(
-                        polled(demand.partition).map(|task| {
-                            (task.record, sizes.of(task.record).saturating_sub(skipped))
-                        }),
-                    );
-                }
-                (_, first) => {
-                    // The next member continues within the record.
-                    let processed = first.map_or(ahead, |_| size);
-                    read.offset = first.map_or(read.offset, |task| task.offset);
-                    read.next = Some(record);
-                    read.ahead = processed.saturating_sub(half).cast_signed();
-                    let repeated =
-                        if commit == CommitTime::Auto { half.min(processed) } else { half };
-                    results.repeated_bytes += repeated * u64::from(applies_duplicates);
-                }
             }
         }
     }

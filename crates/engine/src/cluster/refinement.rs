@@ -34,7 +34,7 @@ pub(crate) struct Refinement {
     /// The leaders whose writes have been divided, and the time at which that was done. A second fault at that time finds
     /// the same writes on their way.
     divided: (BrokerSet, Millis),
-    /// When the writes of a long round were last completed.
+    /// When the writes that were due were last sent.
     flushed_at: Option<Millis>,
     /// The leader whose committed records MirrorMaker is to get before the next stage.
     pub(crate) mirrored: Option<BrokerId>,
@@ -50,6 +50,19 @@ enum Stage {
     Respond { leader: BrokerId, followers: BrokerSet },
     /// MirrorMaker gets what a leader has committed.
     Mirror(BrokerId),
+    /// A broker's disk has filled, and its next write is going to fail.
+    DiskFilled(BrokerId),
+}
+
+impl Refinement {
+    /// Whether the writes that came before a fault are still being played.
+    pub(super) fn is_under_way(&self) -> bool {
+        !self.stages.is_empty()
+    }
+
+    pub(super) fn note_filled_disk(&mut self, broker: BrokerId) {
+        self.stages.push_back(Stage::DiskFilled(broker));
+    }
 }
 
 /// How a fault or a change of the leader meets the writes that are on their way.
@@ -67,10 +80,10 @@ impl Cluster {
         if !self.has_sizes() || self.config.counts_steps {
             return false;
         }
-        if self.refinement.stages.is_empty() {
+        self.refine(out) || {
             self.plan_for_command(command, out);
+            self.refine(out)
         }
-        self.refine(out)
     }
 
     /// Takes one of the steps that come before the next task. Returns false if none is left.
@@ -127,6 +140,10 @@ impl Cluster {
                 _ if command.traffic_plan().is_some() => return self.plan_flush(),
                 _ => return,
             };
+        self.plan_for_fault(brokers, unnoticed, out);
+    }
+
+    fn plan_for_fault(&mut self, brokers: BrokerSet, unnoticed: Millis, out: &mut Vec<Event>) {
         self.plan(Change { unnoticed, drops_responses: false }, out, &|cluster, load, _| {
             let replicas = cluster.registration(load.partition).map(|state| &state.replicas);
             replicas.is_some_and(|replicas| replicas.iter().any(|id| brokers.contains(*id)))
@@ -142,9 +159,11 @@ impl Cluster {
 
     /// The writes that are due are sent as usual. Those of a long round complete at once, or they would queue up.
     fn plan_flush(&mut self) {
+        if self.refinement.flushed_at.replace(self.now) == Some(self.now) {
+            return;
+        }
         self.refinement.stages.push_back(Stage::Write(None, Part::DUE));
-        if self.has_long_rounds() && self.refinement.flushed_at.replace(self.now) != Some(self.now)
-        {
+        if self.has_long_rounds() {
             let loads = Vec::from_iter(self.divisible_loads().map(|(.., leader)| leader));
             let followers: BrokerSet = self.brokers.iter().map(|broker| broker.id).collect();
             let left = DELIVERIES_MAX * loads.len();
@@ -307,6 +326,11 @@ impl Cluster {
             Stage::Mirror(leader) => {
                 self.refinement.mirrored = Some(leader);
                 true
+            }
+            Stage::DiskFilled(broker) => {
+                let unnoticed = self.config.timings.network_delay + OPEN_AFTER_KILL;
+                self.plan_for_fault(BrokerSet::of(broker), unnoticed, out);
+                false
             }
             Stage::Deliver { left: 0, .. } => false,
             Stage::Deliver { leader, followers, left } => {

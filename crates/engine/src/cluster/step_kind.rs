@@ -4,14 +4,14 @@ use highwater_protocol::generation::IsrChange;
 
 use super::Cluster;
 use crate::command::Node;
-use crate::effects::{BrokerTimer, Timer};
+use crate::effects::{BrokerTimer, ClientTimer, Timer};
 use crate::group_status::GroupStatus;
 use crate::network::{InFlight, Message};
 
 /// What a step can have changed.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum StepKind {
-    /// Records were appended, replicated or read by a group. In the clusters that clients use or have used, processes, links,
+    /// Records were appended, replicated or read. In the clusters that clients use or have used, processes, links,
     /// disks, metadata, settings, leaders, committed ISRs and the producer are as before, and no group is rebalancing.
     Replication,
     /// Anything.
@@ -21,9 +21,10 @@ pub enum StepKind {
 impl Cluster {
     pub(super) fn kind_of_delivery(&self, sent: &InFlight) -> StepKind {
         match sent.message {
-            Message::Produce { .. } | Message::Fetch(_) | Message::FetchAnswer(_) => {
-                self.kind_of_replication()
-            }
+            Message::Produce { .. }
+            | Message::Fetch(_)
+            | Message::FetchAnswer(_)
+            | Message::ConsumerAsks(_) => self.kind_of_replication(),
             _ if matches!((sent.from, sent.to), (Node::Member(_), _) | (_, Node::Member(_))) => {
                 self.kind_of_replication()
             }
@@ -32,15 +33,32 @@ impl Cluster {
     }
 
     pub(super) fn kind_of_timer(&self, timer: Timer) -> StepKind {
-        let Timer::Broker { timer, .. } = timer else { return StepKind::Other };
         match timer {
-            BrokerTimer::ParkedExpiry(_)
-            | BrokerTimer::ProduceExpiry
-            | BrokerTimer::FetchAgain
-            | BrokerTimer::ShrinkCheck
-            | BrokerTimer::Checkpoint => self.kind_of_replication(),
+            Timer::Broker {
+                timer:
+                    BrokerTimer::ParkedExpiry(_)
+                    | BrokerTimer::ProduceExpiry
+                    | BrokerTimer::FetchAgain
+                    | BrokerTimer::ShrinkCheck
+                    | BrokerTimer::Checkpoint,
+                ..
+            } => self.kind_of_replication(),
+            // The timeouts of a write still fire after it has completed, and a record that lingers is not sent yet.
+            Timer::Client(
+                Node::Producer,
+                ClientTimer::RequestTimeout { .. }
+                | ClientTimer::DeliveryTimeout(_)
+                | ClientTimer::Traffic(_),
+            ) if self.is_producer_idle() => self.kind_of_replication(),
             _ => StepKind::Other,
         }
+    }
+
+    /// Whether the producer waits for no batch, reaches a broker, and writes no load.
+    pub(super) fn is_producer_idle(&self) -> bool {
+        self.producer.pending.is_empty()
+            && self.producer.metadata.unreachable_since().is_none()
+            && !self.has_sizes()
     }
 
     #[inline]

@@ -202,6 +202,9 @@ impl Cluster {
                 if used >= size && !self.hosts.faults.contains_key(&(broker, dir)) {
                     self.hosts.faults.insert((broker, dir), DiskFault::Full);
                     self.effects.fact(Fact::DiskFilled { broker, dir, size });
+                    if !self.config.counts_steps {
+                        self.refinement.note_filled_disk(broker);
+                    }
                 }
             }
         }

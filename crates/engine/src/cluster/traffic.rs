@@ -11,7 +11,7 @@ use super::Cluster;
 use crate::command::Node;
 use crate::event::Fact;
 use crate::traffic::{
-    Block, BlockCause, BufferUse, Conditions, Congestion, PartitionQueue, Source,
+    Block, BlockCause, BufferUse, Conditions, Congestion, Part, PartitionQueue, Source,
 };
 
 /// With a limit on their retries, writes are assumed to fail at once, unless one has waited so long.
@@ -47,8 +47,11 @@ impl Cluster {
         source.set_known(known);
         self.discard_metadata_if_due();
         let source = &self.traffic().sources[&first];
-        if source.has_long_rounds() && source.begins_second() && self.follows_outage(source) {
-            self.source_mut(first).hold_due_writes();
+        if source.plans_within_round()
+            && let Some(until) = self.end_of_plan(source)
+        {
+            self.write_after_outage(first);
+            self.source_mut(first).hold_due_writes(until);
             self.plan_round(first);
         } else if !source.begins_round() {
             let partition = source.next_partition();
@@ -61,12 +64,30 @@ impl Cluster {
         }
     }
 
-    /// Whether some partition of an application takes no writes, or did so at its last plan.
-    fn follows_outage(&self, source: &Source) -> bool {
-        let may_begin = self.now <= self.hosts.storage.changed_at + LONG_WAIT;
+    /// Until when an application's last plan has held, if some partition takes no writes or did so at that plan.
+    fn end_of_plan(&self, source: &Source) -> Option<Millis> {
+        let changed_at = self.hosts.storage.changed_at;
         let is_stalled = |partition| self.queue_of(source, partition).0.is_stalled();
-        !self.config.counts_steps
-            && (source.blocking.is_stalled || may_begin && source.partitions().any(is_stalled))
+        if self.config.counts_steps {
+            None
+        } else if source.stalled().next().is_some() {
+            Some(self.now)
+        } else {
+            (self.now <= changed_at + LONG_WAIT && source.partitions().any(is_stalled))
+                .then_some(changed_at)
+        }
+    }
+
+    /// Writes what is due to the partitions that take writes again, if some of it can have expired since their last turns.
+    fn write_after_outage(&mut self, first: PartitionId) {
+        let source = &self.traffic().sources[&first];
+        if source.interval() <= source.blocking.timeout {
+            return;
+        }
+        let takes_writes = |id: &PartitionId| !self.queue_of(source, *id).0.is_stalled();
+        let resumed = Vec::from_iter(source.stalled().filter(takes_writes));
+        let (mut turn, nodes) = self.turn(Node::Producer);
+        nodes.producer.write_part(&|id, _| resumed.contains(&id), Part::DUE, &mut turn);
     }
 
     fn source_mut(&mut self, first: PartitionId) -> &mut Source {
@@ -126,7 +147,6 @@ impl Cluster {
         blocking.waits_since = cause.map(|_| blocking.waits_since.unwrap_or(began));
         (blocking.buffer.bytes, blocking.buffer.memory) = (bytes, memory);
         blocking.timeout = conditions.timeout;
-        blocking.is_stalled = conditions.queues.iter().any(PartitionQueue::is_stalled);
         let (actual, equal) = source.stalled_shares(&conditions.queues);
         let sums = &mut self.producer.traffic.stalled_shares;
         *sums = (sums.0 + actual, sums.1 + equal);
@@ -230,7 +250,7 @@ impl Cluster {
         for id in self.producer.pending.keys() {
             let batch = self.ledger.batch(*id);
             if batch.partition == partition && batch.is_traffic() {
-                bytes += size(batch.count, self.ledger.batch_size(batch));
+                bytes += size(batch.count, self.ledger.unexpired_size(batch));
                 oldest = oldest.min(self.ledger.sent_at(batch.first));
             }
         }

@@ -70,6 +70,13 @@ impl Ledger {
         (0..batch.count).map(|index| self.size_of(RecordId(batch.first.0 + index))).sum()
     }
 
+    /// The bytes that a batch's outcome applies to. A part that has expired in a log has an outcome of its own.
+    #[must_use]
+    pub fn unexpired_size(&self, batch: &Batch) -> u64 {
+        let expired = self.expired_parts.get(&batch.first).copied().unwrap_or(0);
+        self.batch_size(batch).saturating_sub(expired)
+    }
+
     /// How many records a run would have had in place of this one if it had skipped no time.
     #[must_use]
     pub fn records_in(&self, record: RecordId) -> u32 {

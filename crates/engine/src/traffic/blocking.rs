@@ -24,8 +24,6 @@ pub(crate) struct Blocking {
     pub(crate) buffer: BufferUse,
     /// The time of the run at which writes began to wait, while some do.
     pub(crate) waits_since: Option<Millis>,
-    /// Whether some partition took no writes when the present round was planned.
-    pub(crate) is_stalled: bool,
     /// For how long the present call has been blocked.
     call_time: Millis,
     /// The skipped time in which calls were blocked.

@@ -46,6 +46,8 @@ struct Target {
     wait: Millis,
     /// The bytes that were offered under earlier plans of this round, and those of them that have fit into the buffer.
     held: (u64, u64),
+    /// Whether it took no writes at the last plan.
+    is_stalled: bool,
 }
 
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
@@ -180,6 +182,7 @@ impl Source {
                 remainder: 0,
                 wait: 0,
                 held: former.map_or((0, 0), |target| target.held),
+                is_stalled: false,
             }
         };
         self.targets = ids.zip(keys).filter(|(_, keys)| *keys > 0).map(target).collect();
@@ -251,15 +254,22 @@ impl Source {
         self.joins_records() && self.targets.len() > self.pace as usize
     }
 
-    /// Whether the next write is the first of a second.
-    pub(crate) fn begins_second(&self) -> bool {
-        self.written.is_multiple_of(self.pace)
+    /// Whether the next write can't wait for the next round to follow an outage: it begins a second of a long round, or the
+    /// outage blocks the application at once.
+    pub(crate) fn plans_within_round(&self) -> bool {
+        self.has_long_rounds() && self.written.is_multiple_of(self.pace)
+            || self.joins_records() && self.pipeline.awaits_ack
     }
 
-    /// Keeps the writes up to now for each partition's next record, so that a new plan applies only to later ones.
-    pub(crate) fn hold_due_writes(&mut self) {
+    /// The partitions that took no writes at the last plan.
+    pub(crate) fn stalled(&self) -> impl Iterator<Item = PartitionId> {
+        self.targets.iter().filter(|target| target.is_stalled).map(|target| target.partition)
+    }
+
+    /// Keeps the writes up to a time for each partition's next record, so that a new plan applies only to later ones.
+    pub(crate) fn hold_due_writes(&mut self, until: Millis) {
         for index in 0..self.targets.len() {
-            let offered = self.take_due(index, self.next_at());
+            let offered = self.take_due(index, until);
             let accepted = scaled(offered, self.round.1, self.round.0);
             let held = &mut self.targets[index].held;
             *held = (held.0 + offered, held.1 + accepted);

@@ -6,15 +6,15 @@ use highwater_protocol::produce::Acks;
 use highwater_protocol::{BrokerId, ErrorCode};
 
 use super::{Sentence, Teller};
-use crate::capacity::speed;
+use crate::capacity::write_rate;
 use crate::caption::acks;
 use crate::compose::{said, sentence, text};
 use crate::keys::Key;
 use crate::outcome::duration;
 
 impl Teller<'_> {
-    pub(super) fn limited(&self, rate: u64, offered: u64) -> Sentence {
-        sentence!(self.locale, ProducersLimited { offered: &speed(offered), rate: &speed(rate) })
+    pub(super) fn rate(&self, bytes: u64) -> String {
+        write_rate(bytes, self.cluster.ledger().record_unit())
     }
 
     pub(super) fn sent_by_application(&self, batch: BatchId, time: u64) -> Sentence {

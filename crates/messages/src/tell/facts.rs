@@ -10,7 +10,7 @@ use highwater_protocol::control::{PreviousShutdown, UncleanElection};
 use highwater_protocol::generation::IsrChange;
 
 use super::{Sentence, Teller, control, group, replication};
-use crate::capacity::{estimate, size, speed};
+use crate::capacity::{estimate, size};
 use crate::compose::{TextValue, sentence, text};
 use crate::mirror;
 
@@ -195,14 +195,17 @@ impl Teller<'_> {
             }
             Fact::ProducersSlowed { broker, rate, offered, .. } => sentence!(
                 locale,
-                ProducersSlowed { broker, offered: &speed(*offered), rate: &speed(*rate) }
+                ProducersSlowed { broker, offered: &self.rate(*offered), rate: &self.rate(*rate) }
             ),
-            Fact::ProducersLimited { rate, offered, .. } => self.limited(*rate, *offered),
+            Fact::ProducersLimited { rate, offered, .. } => sentence!(
+                locale,
+                ProducersLimited { offered: &self.rate(*offered), rate: &self.rate(*rate) }
+            ),
             Fact::SendAwaitsAck => sentence!(locale, SendAwaitsAck),
             Fact::SentByApplication { batch, time } => self.sent_by_application(*batch, *time),
             Fact::LeaderSaturated { broker, rate, offered, .. } => sentence!(
                 locale,
-                LeaderSaturated { broker, offered: &speed(*offered), rate: &speed(*rate) }
+                LeaderSaturated { broker, offered: &self.rate(*offered), rate: &self.rate(*rate) }
             ),
             Fact::BufferFull { memory } => sentence!(locale, BufferFull { size: &size(*memory) }),
             Fact::SendAwaitsMetadata => sentence!(locale, SendAwaitsMetadata),

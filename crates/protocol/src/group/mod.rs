@@ -6,6 +6,7 @@
 //! otherwise ([`shares`]). Source: `ClassicGroup`, `GroupMetadataManager`, `AbstractCoordinator` (4.3).
 
 pub mod assign;
+pub mod polling;
 pub mod position;
 pub mod progress;
 pub mod shares;

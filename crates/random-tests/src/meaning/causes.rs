@@ -10,7 +10,7 @@ use highwater_protocol::produce::Acks;
 use highwater_protocol::{BrokerId, BrokerSet, ErrorCode};
 use highwater_scenario::Timeline;
 use highwater_storyboard::Which;
-use highwater_storyboard::cause::{Cause, Decision, DecisionKind, IsrSize};
+use highwater_storyboard::cause::{Cause, Decision, DecisionKind, IsrSize, ProducerDecision};
 use highwater_storyboard::result::RunResult;
 
 use super::Report;
@@ -178,6 +178,21 @@ fn was_made(evidence: &Evidence<'_>, decision: &Decision) -> Option<bool> {
         DecisionKind::BatchesTooSmall => state.traffic().slowdowns().any(|slowdown| slowdown.is_of_producers),
         DecisionKind::AwaitedEachAck => facts.any(|fact| matches!(fact, Fact::SendAwaitsAck)),
         DecisionKind::SentByApplication => facts.any(|fact| matches!(fact, Fact::SentByApplication { .. })),
+        DecisionKind::Producer(kind) => {
+            let (config, has_failed) = (end.config(), run.events().any(|event| matches!(event.fact, Fact::Refused { .. } | Fact::Unknown { .. })));
+            let timeout = config.delivery_timeout(end.producer().client());
+            match kind {
+                ProducerDecision::Lingered(time) => time == config.linger(),
+                ProducerDecision::RequestsQueued => end.traffic().plans().next().is_some(),
+                ProducerDecision::DidNotAwaitAck => run.events().all(|event| event.fact != Fact::SendAwaitsAck),
+                ProducerDecision::LeftRetriesToProducer => !run.events().any(|event| matches!(event.fact, Fact::SentByApplication { .. })),
+                ProducerDecision::SourceWaited => end.traffic().shortfall().never_sent == 0,
+                ProducerDecision::SourceDidNotWait => end.traffic().bytes_in_sources() == 0,
+                ProducerDecision::Blocked(time) => time == config.producer_buffer.max_block(),
+                ProducerDecision::Expired(time) => has_failed && Some(time) == timeout,
+                ProducerDecision::NoneExpired(time) => !has_failed && Some(time) == timeout,
+            }
+        }
         DecisionKind::Relayed => facts.any(|fact| matches!(fact, Fact::EventRelayed { .. })),
         DecisionKind::NotRelayed => end.one_sided_events().any(|(event, _)| Some(event) == decision.record.as_ref()),
         DecisionKind::TransactionOpen => state.ledger().has_transactions(),

@@ -64,7 +64,7 @@ impl Tally {
             match event.fact {
                 Fact::Acked { .. } => {
                     tally.acknowledged += batch.count;
-                    tally.acknowledged_bytes += state.ledger().batch_size(batch);
+                    tally.acknowledged_bytes += state.ledger().unexpired_size(batch);
                     tally.ack_times.extend(batch.acked_append.map(|it| it.at.max(event.at)));
                     if let Some(append) =
                         batch.acked_append.filter(|_| state.ledger().batch_size(batch) > 0)

@@ -91,7 +91,10 @@ impl ByteOutcome {
         let (ledger, usage) =
             (cluster.has_sizes().then(|| cluster.ledger())?, cluster.hosts().usage());
         let sum = |is_meant: fn(ProduceOutcome) -> bool| {
-            written(cluster).filter(|it| is_meant(it.outcome)).map(|it| ledger.batch_size(it)).sum()
+            written(cluster)
+                .filter(|it| is_meant(it.outcome))
+                .map(|it| ledger.unexpired_size(it))
+                .sum()
         };
         let lost = ledger.batches().flat_map(|(id, batch)| {
             (0..batch.count)

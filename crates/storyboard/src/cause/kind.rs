@@ -6,7 +6,7 @@ use highwater_protocol::lag::Millis;
 use highwater_protocol::produce::Acks;
 use highwater_protocol::{BrokerId, BrokerSet};
 
-use super::{GroupDecision, IsrSize};
+use super::{GroupDecision, IsrSize, ProducerDecision};
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum DecisionKind {
@@ -169,6 +169,7 @@ pub enum DecisionKind {
     /// A group or MirrorMaker read a record of an aborted transaction.
     ReadAborted,
     SkippedAborted,
+    Producer(ProducerDecision),
     Group(GroupDecision),
 }
 
@@ -326,6 +327,7 @@ impl DecisionKind {
             | Self::AwaitedEachAck
             | Self::SlowLeader(_)
             | Self::SlowFollower(_) => Question::Backpressure,
+            Self::Producer(decision) => decision.question(),
             Self::Group(decision) => decision.question(),
             Self::NotMirrored | Self::NoSyncedOffset | Self::SyncedOffset => Question::Mirror,
             Self::ElectedWithoutMetadata(_)

@@ -8,7 +8,7 @@ use highwater_scenario::Timeline;
 
 use super::{
     Decision, DecisionKind, Question, Scope, backpressure, copy, election, group, loss, outage,
-    retry, transaction, truncation,
+    producer, retry, transaction, truncation,
 };
 use crate::result::LEAD_MS;
 use crate::write::{Write, is_append};
@@ -114,6 +114,9 @@ pub(super) fn of_change(
 ) -> Option<[Decision; 2]> {
     let (measure, partition) = (difference.measure, scope.partition);
     match subject(measure)? {
+        _ if let Some(decisions) = producer::of_change([better, worse], measure, partition) => {
+            Some(decisions)
+        }
         Subject::FailedWrite | Subject::Block
             if let Some(decisions) =
                 backpressure::of_changed_producer([better, worse], partition) =>

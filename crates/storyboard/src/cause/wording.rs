@@ -116,6 +116,7 @@ impl DecisionKind {
             Self::DelayedEndIgnored => words::delayed_end_ignored(lang),
             Self::ReadAborted => words::read_aborted(lang, writes),
             Self::SkippedAborted => words::skipped_aborted(lang, writes),
+            Self::Producer(decision) => decision.clause(lang),
             Self::Group(decision) => decision.clause(writes, locale),
         }
     }

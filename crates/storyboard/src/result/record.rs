@@ -3,13 +3,14 @@
 use std::collections::BTreeSet;
 use std::rc::Rc;
 
-use highwater_diagram::SceneSnapshot;
 use highwater_diagram::model::Fate;
+use highwater_diagram::{SceneSnapshot, find_record};
 use highwater_engine::fact::ElectedFrom;
 use highwater_engine::ledger::BatchId;
 use highwater_engine::{Cluster, Fact, PartitionId};
 use highwater_protocol::sorting::InsertAll;
 use highwater_scenario::Timeline;
+use highwater_scenario::outcome::is_data;
 
 use crate::write::{label, records};
 
@@ -30,8 +31,9 @@ impl MarkedRecord {
     /// The acknowledged record with this name, if the scene at a position shows it as it is at the end: lost or kept.
     pub(super) fn shown(run: &Timeline, position: usize, name: &str) -> Option<MarkedRecord> {
         let end = run.last();
-        let (id, index) = acknowledged(end).find(|record| label(end, *record) == name)?;
-        let offset = end.ledger().batch(id).acked_append?.first.0 + index;
+        let (id, index) = end.ledger().batch_of(find_record(end, name)?)?;
+        let batch = Some(end.ledger().batch(id)).filter(|batch| is_data(end, batch))?;
+        let offset = batch.acked_append?.first.0 + index;
         let is_lost = end.is_lost(id, index);
         let scene = SceneSnapshot::around(&run.state_at(position), &[], Some(offset));
         let mut cells = scene.brokers.iter().flat_map(|it| &it.lanes).flat_map(|it| &it.cells);
@@ -46,7 +48,7 @@ impl MarkedRecord {
             .find(|write| *write.name == *name && write.is_lost && is_lost && run.is_live());
         Some(MarkedRecord {
             name: Rc::clone(in_log.or(in_lane.map(|write| &write.name))?),
-            partition: end.ledger().batch(id).partition,
+            partition: batch.partition,
             offset,
             is_lost,
         })

@@ -16,7 +16,7 @@ use crate::command::Node;
 use crate::event::Fact;
 use crate::group::{CommitTime, GroupConfig, OffsetCommit};
 use crate::ids::BatchId;
-use crate::ledger::{Append, ProduceOutcome};
+use crate::ledger::{Append, Ledger, ProduceOutcome};
 use crate::network::{Message, Network};
 use crate::turn::Turn;
 
@@ -235,6 +235,16 @@ impl GroupConsumer {
                 turn.ledger.outside.idle_positions.insert((batch, *partition), position);
             }
         }
+    }
+
+    /// The offset of a commit that the coordinator has appended, and has not responded to.
+    pub(crate) fn appended_commit(
+        &self,
+        partition: PartitionId,
+        ledger: &Ledger,
+    ) -> Option<Offset> {
+        let sent = self.commits.iter().find(|sent| sent.partition == partition)?;
+        (!ledger.batch(sent.batch).appends.is_empty()).then_some(sent.offset)
     }
 
     /// The partition that a commit under way is about, and the generation in which it was sent.

@@ -76,6 +76,7 @@ impl Source {
         }
         self.plan_without_congestion();
         for (target, queue) in self.targets.iter_mut().zip(&conditions.queues) {
+            target.is_stalled = queue.is_stalled();
             let is_leaderless = queue.congestion == Congestion::Leaderless;
             target.left_behind =
                 target.left_behind.max(Some(queue.waiting)).filter(|_| is_leaderless);

@@ -351,10 +351,15 @@ fn skipped_part(run: &Timeline) -> Option<Decision> {
         };
         let group =
             run.last().groups().find(|group| group.members().any(|it| it.id.consumer == member))?;
-        let reading = last_record(run, group, member, run.position_of(event.id)?)?;
-        let has_skipped = group.missed_bytes(reading.write.record()) > 0
-            && group.config().commit() == CommitTime::Before;
-        reading.decided((member, event), GroupDecision::CommittedEarly).filter(|_| has_skipped)
+        let before = run.state_at(run.position_of(event.id)? - 1);
+        let missed_before =
+            |record| before.group_named(group.name()).map(|it| it.missed_bytes(record));
+        let is_skipped =
+            |record: &RecordId| Some(group.missed_bytes(*record)) > missed_before(*record);
+        let record = (0..before.ledger().record_count()).map(RecordId).rfind(is_skipped)?;
+        let decision = Reading::of_record(run, group, record)?
+            .decided((member, event), GroupDecision::CommittedEarly);
+        decision.filter(|_| group.config().commit() == CommitTime::Before)
     })
 }
 
