@@ -229,3 +229,13 @@ fn a_result_says_that_the_defaults_reject_large_records() {
         assert_eq!(clients.contains("max.request.size"), is_said, "{clients}");
     }
 }
+
+#[test]
+fn an_application_gains_nothing_by_falling_behind() {
+    let scenario = crate::support::script(&format!(
+        "{TOPIC};traffic 1000/s producers=1;wait 10s;stop 1,2 clean;wait 150s;start 1,2;wait 2min"
+    ));
+    let comparison = crate::support::compare(&scenario, "", "send=sync");
+    assert!(comparison.gains().iter().all(|gain| *gain == Measure::AckTime), "{comparison:?}");
+    assert!(comparison.costs().contains(&Measure::NeverSent));
+}

@@ -334,3 +334,42 @@ fn a_slowdown_is_given_in_the_unit_of_its_traffic() {
     let summary = Assessment::of(&play(&text)).summary(Lang::En);
     assert!(summary.contains("from 10,000/s to 4,050/s"), "{summary}");
 }
+
+#[test]
+fn a_frozen_leader_loses_only_the_requests_in_flight() {
+    for (rate, most) in [(50, 5), (1_000, 5 * 16 + 20), (5_000, 5 * 16 + 100)] {
+        let run = play(&format!(
+            "brokers=3;{TOPIC};traffic {rate}/s acks=1 producers=1;wait 10s;freeze 0;wait 20s;resume 0;wait 5s"
+        ));
+        assert!((1..=most).contains(&lost(&run)), "{} at {rate}/s", lost(&run));
+    }
+}
+
+#[test]
+fn a_broker_that_stays_down_has_the_same_status_with_sizes() {
+    let text = format!(
+        "brokers=3;{TOPIC};traffic 50/s PRODUCERS;wait AT;stop 0 crash;wait 20s;traffic off"
+    );
+    assert_eq!(both_ways(&text, |run| u64::from(run.status() == Status::Clear)), [[1; 7]; 2]);
+}
+
+#[test]
+fn a_healthy_group_on_many_partitions_has_no_backlog() {
+    for commit in ["auto", "after"] {
+        let run = Assessment::of(&play(&format!(
+            "brokers=3;{TOPIC} partitions=64;group t consumers=8 each=60ms commit={commit};\
+             traffic 100/s to t producers=1;wait 20s"
+        )));
+        let [acknowledged, backlog, lag, wait, ack_time] = [
+            Measure::Acknowledged,
+            Measure::Backlog,
+            Measure::Lag,
+            Measure::LongestWait,
+            Measure::AckP50,
+        ]
+        .map(|measure| run.number(measure));
+        assert!(acknowledged.abs_diff(2_000) <= 2, "{acknowledged}");
+        assert!(backlog + lag <= 100 && wait < 1_500, "{commit}: {backlog} {lag} {wait}");
+        assert_eq!(ack_time, 45);
+    }
+}

@@ -109,6 +109,15 @@ impl Sizes {
         self.0.get(record.0 as usize).map_or(0, |size| size.wait)
     }
 
+    pub(crate) fn add_wait(&mut self, record: RecordId, time: Millis) {
+        self.0.get_mut(record.0 as usize).into_iter().for_each(|size| size.wait += time);
+    }
+
+    /// The time of writes that a record stood for when it was written; 0 for a preload.
+    pub(crate) fn interval(&self, record: RecordId) -> Millis {
+        self.0.get(record.0 as usize).map_or(0, |size| size.interval)
+    }
+
     /// Gives the newest record the size of another one, if that has a size.
     pub(crate) fn push_like(&mut self, newest: RecordId, other: RecordId) {
         if let Some(&size) = self.0.get(other.0 as usize).filter(|size| size.bytes > 0) {

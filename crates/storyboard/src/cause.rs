@@ -178,6 +178,14 @@ fn of_run(run: &Timeline, assessment: &Assessment, scope: Scope) -> Option<Decis
         {
             backpressure::of_slowdown(run)
         }
+        // The outage is only the beginning of a group's wait.
+        Some(Measure::WithoutReads)
+            if assessment.harm(Measure::LongestWait).is_some()
+                && assessment.number(Measure::LongestWait)
+                    > 2 * assessment.number(Measure::WithoutReads) =>
+        {
+            measure::of_run(run, Measure::LongestWait, scope)
+        }
         Some(harm) => measure::of_run(run, harm, scope),
         None if assessment.outcome.without_writes >= OUTAGE_MS => {
             outage::of_run(run, Measure::WithoutWrites, scope.partition)

@@ -138,6 +138,15 @@ fn each_harm_of_a_load_has_its_cause() {
         ),
         (";topic t rf=3;traffic 2MB/s producers=1;wait 1min", "batch.size was too small"),
         ("send=sync;topic t rf=3;traffic 100/s;wait 1min", "the ack of each record"),
+        (
+            ";topic t rf=3;group t consumers=1 session.timeout.ms=1000;traffic 1/s;wait 30s",
+            "session.timeout.ms",
+        ),
+        (
+            ";topic t rf=3;topic __consumer_offsets rf=3;assign __consumer_offsets-0 = 1,2,0;\
+             group t consumers=1 commit=after;traffic 50/s acks=1;wait 20s;freeze 1;wait 60s;resume 1;wait 9s",
+            "commitSync() blocked",
+        ),
         ("send=resend;topic t rf=3;freeze 1;produce m;wait 4s;resume 1;wait 5s", "sent m again"),
         (
             "send=resend;topic t rf=3;group t consumers=1;wait 5s;freeze 1;produce m;wait 4s;resume 1;wait 9s",

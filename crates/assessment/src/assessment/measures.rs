@@ -183,7 +183,7 @@ measures! {
     /// With sizes, the time in which some partition had fewer running in-sync replicas than its replication factor.
     WithFewerCopies = "withFewerCopies", Cost, Always, capacity::fewer_copies,
         |run| Duration.of(run.outcome.bytes?.with_fewer_copies);
-    /// With sizes, some partition still has fewer copies at the end.
+    /// With sizes, some partition still has fewer copies at the end. That is harm if a running broker has yet to catch up.
     EndsWithFewerCopies = "endsWithFewerCopies", ServiceHarm, Never, capacity::stays_short,
         |run| Boolean.of(run.outcome.bytes?.ends_with_fewer_copies);
     /// With sizes, what all brokers store at the end.
@@ -353,6 +353,8 @@ impl Assessment {
                     || outages.count > 0 && time >= OUTAGE_MS && !self.is_one_election(time)
             }
             (Measure::AckTime, _) => self.slow_ack().is_some(),
+            // A broker that a script leaves down is no harm without sizes either.
+            (Measure::EndsWithFewerCopies, _) => number > 0 && self.ends_in_copy,
             (Measure::LongestWait, _) => {
                 number >= LONG_WAIT_MS
                     || self.waits.slowest.is_some_and(|slowest| slowest.has_lag())

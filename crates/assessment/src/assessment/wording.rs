@@ -2,7 +2,8 @@
 
 use highwater_engine::capacity::Amount;
 use highwater_messages::{
-    Label, Lang, assessment as words, capacity, consumers, metadata, mirror, result, tradeoffs,
+    Label, Lang, assessment as words, capacity, consumers, grouped, metadata, mirror, result,
+    tradeoffs,
 };
 use highwater_protocol::produce::Acks;
 use highwater_scenario::availability::OutageCause;
@@ -400,10 +401,10 @@ impl Assessment {
             }
             RecordsResult::SentLost(_) if has_size => capacity::sent_lost(lang, size),
             RecordsResult::SentLost(1) => named(result::one_sent_lost(lang)),
-            RecordsResult::SentLost(count) => named(result::many_sent_lost(lang, count)),
+            RecordsResult::SentLost(count) => named(result::many_sent_lost(lang, grouped(count))),
             RecordsResult::Lost(_) if has_size => capacity::acked_lost(lang, size),
             RecordsResult::Lost(1) => named(result::one_lost(lang)),
-            RecordsResult::Lost(count) => named(result::many_lost(lang, count)),
+            RecordsResult::Lost(count) => named(result::many_lost(lang, grouped(count))),
         }
     }
 }

@@ -4,7 +4,7 @@ use std::cmp::Ordering;
 
 use highwater_protocol::lag::Millis;
 use highwater_protocol::produce::Acks;
-use highwater_scenario::outcome::LostLogs;
+use highwater_scenario::outcome::{BlockedBy, LostLogs};
 
 use super::{NotComparable, Risk, Tolerance, Weight};
 use crate::assessment::{Assessment, Measure, OUTAGE_MS, Undecided, Unit, WaitsFor, times_differ};
@@ -106,10 +106,25 @@ impl Direction<'_> {
     fn is_measured_alike(self, measure: Measure) -> bool {
         let Direction { better, worse, .. } = self;
         let both = |holds: &dyn Fn(&Assessment) -> bool| holds(better) && holds(worse);
+        let awaits_acks =
+            |run: &Assessment| run.outcome.blocked.is_some_and(|it| it.cause == BlockedBy::Ack);
         match measure {
             Measure::MetadataLost | Measure::Storage => true,
             // The loss of the metadata ends a run, and cuts its other numbers short.
             _ if !both(&|run| !run.loses_metadata()) => false,
+            // An application that falls behind for its acks has only written less.
+            Measure::Lost
+            | Measure::Rejected
+            | Measure::Unknown
+            | Measure::Expired
+            | Measure::SendTimeouts
+            | Measure::WriteRateDrop
+                if awaits_acks(better)
+                    && !awaits_acks(worse)
+                    && better.setup.acks == worse.setup.acks =>
+            {
+                false
+            }
             // Everything is the same loss, however many records had been written.
             Measure::Lost => !both(&|run| run.lost_logs == LostLogs::All),
             // Under overload, these grow for as long as the runs are played.
@@ -127,7 +142,8 @@ impl Direction<'_> {
             Measure::ReadDelay => both(&|run| run.read_delay.is_some()),
             // A write that fails in `send()` is not sent either.
             Measure::NeverSent => {
-                better.number(Measure::SendTimeouts) <= worse.number(Measure::SendTimeouts)
+                let failed = |run: &Assessment| run.number(Measure::SendTimeouts);
+                better.number(measure) > 0 || failed(better) <= failed(worse)
             }
             Measure::OneSided => !self.is_lucky_timing(),
             Measure::LongestWait => worse.wait_adds_to_outages() && self.are_waits_comparable(),

@@ -5,6 +5,7 @@ use highwater_protocol::bandwidth::{bytes_in, time_for};
 use highwater_protocol::group::METADATA_MAX_AGE;
 use highwater_protocol::keyless::scaled;
 use highwater_protocol::lag::Millis;
+use highwater_protocol::produce::Acks;
 use highwater_protocol::{BrokerId, PartitionId, sender};
 
 use super::accumulator::ProducerInstance;
@@ -316,9 +317,34 @@ impl Producer {
                     queue.queued.is_empty()
                         && sender::can_send_more(queue.in_flight.len(), max_in_flight)
                 });
-            if has_room && let Some(queue) = self.close_batch(partition, turn) {
+            if has_room && let Some(queue) = self.close_next_batch(partition, turn) {
                 self.drain_queue(queue, turn);
             }
         }
+    }
+
+    /// Closes the batch that is sent next. A silent leader gets only one of Kafka's batches from each producer in a request.
+    /// With `acks=1` it acknowledges those when it resumes, even if it has been replaced.
+    fn close_next_batch(&mut self, partition: PartitionId, turn: &mut Turn<'_>) -> Option<usize> {
+        let open = self.traffic.open_batches.get(&partition)?;
+        let (count, bytes, pipeline) = (open.count, open.bytes, open.pipeline);
+        let leader = self.metadata.leader(partition).and_then(|known| known.leader);
+        let is_silent = bytes > 0
+            && open.acks == Acks::Leader
+            && leader.is_some_and(|leader| self.writes_into_the_void(leader, turn))
+            && turn.ledger.written_count() + self.traffic.buffered() < RECORDS_MAX;
+        let load = is_silent.then(|| self.traffic.loads().find(|it| it.partition == partition));
+        let sent = load
+            .flatten()
+            .map(|load| pipeline.batch_bytes(load.rate) * u64::from(pipeline.producers.count));
+        let Some(sent) = sent.filter(|sent| sent + u64::from(count) <= bytes) else {
+            return self.close_batch(partition, turn);
+        };
+        let open = self.traffic.open_batches.get_mut(&partition)?;
+        (open.count, open.bytes) = (1, sent);
+        let queue = self.close_batch(partition, turn);
+        let open = self.traffic.open_batches.get_mut(&partition)?;
+        (open.count, open.bytes) = (count, bytes - sent);
+        queue
     }
 }

@@ -35,6 +35,11 @@ impl Cluster {
         Some(Path { leader, slowest, trips: RoundTrips { leader: 2 * delay, commit }.with(acks) })
     }
 
+    /// The round trips that a write to a partition waits for, added up.
+    pub(super) fn round_trip_time(&self, partition: PartitionId, acks: Acks) -> Millis {
+        self.path(partition, acks).map_or(0, |path| path.trips.leader + path.trips.commit)
+    }
+
     /// The bytes of simulated records that have just been sent, and that Kafka would have acknowledged already.
     #[doc(hidden)]
     #[must_use]

@@ -94,6 +94,13 @@ impl Cluster {
         })
     }
 
+    /// Whether a follower fetches, and has not reached the ISR.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn has_follower_behind(&self) -> bool {
+        self.hosts.storage.transfers.iter().any(|it| !it.flow.is_in_sync && it.flow.is_behind)
+    }
+
     /// Whether so many followers are slower than the writes that the rest of the ISR is below the minimum, or one
     /// that stays in the ISR makes every write expire.
     #[must_use]

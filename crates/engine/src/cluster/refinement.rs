@@ -5,6 +5,8 @@
 //! its messages are delivered at once. The parts have the mean sizes of `highwater_protocol::batching`, so that the result
 //! does not depend on when the last simulated record was written.
 
+mod delivery;
+
 use std::collections::VecDeque;
 
 use highwater_protocol::bandwidth::time_for;
@@ -15,8 +17,8 @@ use highwater_protocol::produce::Acks;
 use highwater_protocol::sorting::SharedSort;
 use highwater_protocol::{BrokerId, BrokerSet, PartitionId};
 
+use super::traffic::LONG_WAIT;
 use super::{Cluster, Handling};
-use crate::broker::ParkedFetch;
 use crate::command::{Command, Node, PairCommand, ProducerCommand, Stop};
 use crate::event::Event;
 use crate::host::HostAction;
@@ -46,6 +48,8 @@ enum Stage {
     Write(Option<BrokerId>, Part),
     /// A leader exchanges messages with the producer and these followers, until none is left.
     Deliver { leader: BrokerId, followers: BrokerSet, left: usize },
+    /// All writes complete, and the consumers that keep up process and commit them.
+    Drain { left: usize },
     /// A leader's responses that are on their way to these followers get the records that it has appended since.
     Respond { leader: BrokerId, followers: BrokerSet },
     /// MirrorMaker gets what a leader has committed.
@@ -101,11 +105,23 @@ impl Cluster {
                 out,
                 &|cluster, load, leader| {
                     cluster.elected_leader(load.partition) != Some(leader)
+                        && !cluster.has_waited_for_former_leader(load.partition)
                         || cluster.falls_below_minimum(load.partition, leader)
                 },
             );
         }
         self.refine(out)
+    }
+
+    /// Whether the producer has waited for a broker while another one has taken over. Its backlog is not on its way.
+    fn has_waited_for_former_leader(&self, partition: PartitionId) -> bool {
+        let successor = self.elected_leader(partition).and_then(|id| self.broker(id));
+        let mut pending = self.producer.pending.keys().map(|id| self.ledger.batch(*id));
+        successor.is_some_and(|broker| broker.acting_leader(partition).is_some())
+            && pending.any(|batch| {
+                batch.partition == partition
+                    && self.ledger.sent_at(batch.first) + LONG_WAIT <= self.now
+            })
     }
 
     /// Whether a leader has yet to learn that its ISR has become too small.
@@ -164,13 +180,8 @@ impl Cluster {
         }
         self.refinement.stages.push_back(Stage::Write(None, Part::DUE));
         if self.has_long_rounds() {
-            let loads = Vec::from_iter(self.divisible_loads().map(|(.., leader)| leader));
-            let followers: BrokerSet = self.brokers.iter().map(|broker| broker.id).collect();
-            let left = DELIVERIES_MAX * loads.len();
-            let leaders = BrokerSet::from_iter(loads);
-            let deliveries =
-                leaders.iter().map(|leader| Stage::Deliver { leader, followers, left });
-            self.refinement.stages.extend(deliveries);
+            let left = 2 * DELIVERIES_MAX * self.divisible_loads().count();
+            self.refinement.stages.push_back(Stage::Drain { left });
         }
     }
 
@@ -332,74 +343,26 @@ impl Cluster {
                 self.plan_for_fault(BrokerSet::of(broker), unnoticed, out);
                 false
             }
-            Stage::Deliver { left: 0, .. } => false,
+            Stage::Deliver { left: 0, .. } | Stage::Drain { left: 0 } => false,
             Stage::Deliver { leader, followers, left } => {
-                let is_meant = |sent| self.carries_load(sent, leader, followers);
-                let next = self.network.in_flight.iter().find(|(_, sent)| is_meant(sent));
-                let Some(id) = next.map(|(id, _)| *id) else { return false };
-                let Some(sent) = self.network.in_flight.remove(&id) else { return false };
-                self.agenda.cancel_message(sent.due, id);
                 let rest = Stage::Deliver { leader, followers, left: left - 1 };
-                self.refinement.stages.push_front(rest);
-                let handling = &mut Handling::of(sent.cause, out);
-                self.deliver(sent, handling);
-                true
+                self.repeat(rest, |cluster| {
+                    cluster.deliver_now(&|it, sent| it.carries_load(sent, leader, followers), out)
+                })
             }
+            Stage::Drain { left } => self.repeat(Stage::Drain { left: left - 1 }, |cluster| {
+                cluster.deliver_now(&Cluster::carries_records, out) || cluster.process_now(out)
+            }),
         }
     }
 
-    /// Returns whether there was a response to renew.
-    fn renew_responses(
-        &mut self,
-        leader: BrokerId,
-        followers: BrokerSet,
-        out: &mut Vec<Event>,
-    ) -> bool {
-        let responses = Vec::from_iter(self.network.in_flight.iter().filter_map(|(id, sent)| {
-            let (Message::FetchAnswer(parts), Node::Broker(follower)) = (&sent.message, sent.to)
-            else {
-                return None;
-            };
-            let requests = Vec::from_iter(parts.iter().map(|(id, request, _)| (*id, *request)));
-            self.carries_load(sent, leader, followers).then_some((
-                *id,
-                sent.due,
-                ParkedFetch { follower, requests, expires: self.now },
-            ))
-        }));
-        let has_any = !responses.is_empty();
-        for (id, due, fetch) in responses {
-            self.network.in_flight.remove(&id);
-            self.agenda.cancel_message(due, id);
-            let (mut turn, mut nodes) = self.turn(Node::Broker(leader));
-            if let Some(leader) = nodes.broker(leader) {
-                let follower = fetch.follower;
-                leader.parked.push(fetch);
-                leader.expire_parked(follower, &mut turn);
-            }
+    /// Takes a step of a stage, whose rest comes next if that step has done anything.
+    fn repeat(&mut self, rest: Stage, step: impl FnOnce(&mut Cluster) -> bool) -> bool {
+        self.refinement.stages.push_front(rest);
+        let has_stepped = step(self);
+        if !has_stepped {
+            self.refinement.stages.pop_front();
         }
-        if has_any {
-            self.settle(&mut Handling::of(None, out));
-        }
-        has_any
-    }
-
-    /// Whether a message writes a load to a leader, or replicates that leader to one of these followers.
-    fn carries_load(&self, sent: &InFlight, leader: BrokerId, followers: BrokerSet) -> bool {
-        match sent.message {
-            Message::Produce { batch, .. } | Message::ProduceAnswer { batch, .. } => {
-                sent.is_between(Node::Broker(leader), Node::Producer)
-                    && self.ledger.batch(batch).is_traffic()
-            }
-            Message::Fetch(_) => {
-                sent.to == Node::Broker(leader)
-                    && followers.iter().any(|id| sent.from == Node::Broker(id))
-            }
-            Message::FetchAnswer(_) => {
-                sent.from == Node::Broker(leader)
-                    && followers.iter().any(|id| sent.to == Node::Broker(id))
-            }
-            _ => false,
-        }
+        has_stepped
     }
 }

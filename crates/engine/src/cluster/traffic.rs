@@ -15,7 +15,7 @@ use crate::traffic::{
 };
 
 /// With a limit on their retries, writes are assumed to fail at once, unless one has waited so long.
-const LONG_WAIT: Millis = 1_000;
+pub(super) const LONG_WAIT: Millis = 1_000;
 
 impl Cluster {
     /// The fullest buffer of the running traffic, while some writes have to wait.

@@ -40,8 +40,6 @@ struct Target {
     demand: u64,
     /// The time up to which its writes are in simulated records. The parts before a fault can take it past the present.
     written_until: Millis,
-    /// The bytes of that time that were less than one of Kafka's records.
-    remainder: u64,
     /// How much longer than a simulated record Kafka's records wait for their acks.
     wait: Millis,
     /// The bytes that were offered under earlier plans of this round, and those of them that have fit into the buffer.
@@ -75,6 +73,8 @@ pub(crate) struct Source {
     turns: u32,
     /// What this round has left for the next one.
     deferred: u64,
+    /// The bytes of the last part that were less than one of Kafka's records. The next write gets them, in any partition.
+    remainder: u64,
     /// The bytes of this round, and how many of them fit into the buffer.
     round: (u64, u64),
     /// The bytes per second that fit into the buffer in the long run, if that is not all of them.
@@ -154,6 +154,7 @@ impl Source {
             targets: Vec::new(),
             turns: 0,
             deferred: 0,
+            remainder: 0,
             round: (1, 1),
             accepted_rate: None,
             blocking: Blocking::default(),
@@ -179,7 +180,6 @@ impl Source {
                 rate: 0,
                 demand: 0,
                 written_until: former.map_or(now, |target| target.written_until),
-                remainder: 0,
                 wait: 0,
                 held: former.map_or((0, 0), |target| target.held),
                 is_stalled: false,
@@ -381,9 +381,8 @@ impl Source {
         let filled = (self.targets[index].written_until + time).min(now + part.depth);
         let unnoticed = part.time_with(self.plan.traffic.acks) - part.time;
         let due = self.take_due(index, filled.max(now.saturating_sub(part.age)) + unnoticed);
-        let remainder = due % self.plan.record_bytes();
-        self.targets[index].remainder = remainder;
-        self.offer(index, due - remainder)
+        self.remainder = due % self.plan.record_bytes();
+        self.offer(index, due - self.remainder)
     }
 
     /// The bytes that a target gets up to a time.
@@ -395,7 +394,7 @@ impl Source {
         let target = &mut self.targets[index];
         let time = until.saturating_sub(target.written_until);
         target.written_until += time;
-        std::mem::take(&mut target.remainder)
+        std::mem::take(&mut self.remainder)
             + scaled(target.share, time * Millis::from(self.pace), round)
     }
 

@@ -13,6 +13,11 @@ use crate::keys::Key;
 use crate::outcome::duration;
 
 impl Teller<'_> {
+    pub(super) fn limited(&self, rate: u64, offered: u64) -> Sentence {
+        let (offered, rate) = (&self.rate(offered), &self.rate(rate));
+        sentence!(self.locale, ProducersLimited { offered, rate })
+    }
+
     pub(super) fn rate(&self, bytes: u64) -> String {
         write_rate(bytes, self.cluster.ledger().record_unit())
     }

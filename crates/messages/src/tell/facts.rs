@@ -197,10 +197,7 @@ impl Teller<'_> {
                 locale,
                 ProducersSlowed { broker, offered: &self.rate(*offered), rate: &self.rate(*rate) }
             ),
-            Fact::ProducersLimited { rate, offered, .. } => sentence!(
-                locale,
-                ProducersLimited { offered: &self.rate(*offered), rate: &self.rate(*rate) }
-            ),
+            Fact::ProducersLimited { rate, offered, .. } => self.limited(*rate, *offered),
             Fact::SendAwaitsAck => sentence!(locale, SendAwaitsAck),
             Fact::SentByApplication { batch, time } => self.sent_by_application(*batch, *time),
             Fact::LeaderSaturated { broker, rate, offered, .. } => sentence!(

@@ -104,7 +104,7 @@ pub(super) fn was_made(
             config.poison.at.is_some() && !at_end.has_applied(record?)
         }
         GroupDecision::DeadLettered(_) => group.dead_letters().contains(&record?),
-        GroupDecision::NoMembers => group.members().all(|member| !member.is_up),
+        GroupDecision::NoMembers | GroupDecision::SessionTimeoutRejected => group.members().all(|member| !member.is_up),
         GroupDecision::FrozenCoordinator(broker) => evidence.has(|fact| matches!(*fact, Fact::HostChanged { broker: frozen, action: HostAction::Freeze } if frozen == broker)),
         GroupDecision::FetchedFromFormerLeader(_) => unreachable!("it needs no group"),
         GroupDecision::OffsetExpired => at_end.times_done(record?) > 1 && evidence.has(|fact| matches!(fact, Fact::OffsetExpired { .. })),

@@ -1,6 +1,7 @@
 //! What a consumer group and its application decide about a record.
 
 pub(super) mod effects;
+mod parts;
 mod reading;
 mod sequence;
 pub(super) mod waits;
@@ -58,6 +59,8 @@ pub enum GroupDecision {
     Sought(u8),
     /// The group had no running consumer.
     NoMembers,
+    /// The coordinator did not let a consumer join with its `session.timeout.ms`.
+    SessionTimeoutRejected,
     /// The offsets topic had no leader.
     NoCoordinator,
     OffsetsBelowMinimum(IsrSize),
@@ -143,6 +146,7 @@ impl GroupDecision {
             | Self::RebalanceAwaited(_)
             | Self::KeptPartition(_) => Question::Rebalance,
             Self::NoMembers
+            | Self::SessionTimeoutRejected
             | Self::Working { .. }
             | Self::Slow(_)
             | Self::BrokerTooSlow(_)
@@ -205,6 +209,7 @@ impl GroupDecision {
             }
             Self::OffsetExpired => words::offset_expired(lang, record),
             Self::NoMembers => words::no_members(lang),
+            Self::SessionTimeoutRejected => words::session_timeout_rejected(lang),
             Self::NoCoordinator => words::no_coordinator(lang),
             Self::OffsetsBelowMinimum(isr) => {
                 words::offsets_below_minimum(lang, isr.size, isr.minimum)

@@ -138,6 +138,22 @@ impl GroupConsumer {
         }
     }
 
+    /// Whether it is idle, and its next automatic commit has something new.
+    pub(crate) fn can_commit_early(&self) -> bool {
+        !self.commits_manually()
+            && self.generation.is_some()
+            && self.work.is_empty()
+            && self.commits.is_empty()
+            && self.again.is_none()
+            && !self.is_rejected
+            && self.has_news(&self.config)
+    }
+
+    pub(crate) fn commit_early(&mut self, turn: &mut Turn<'_>) {
+        self.commit(turn);
+        self.set_alarm(turn);
+    }
+
     /// Whether its commits fail because `__consumer_offsets` has too few in-sync replicas.
     #[must_use]
     pub fn commits_are_rejected(&self) -> bool {

@@ -33,8 +33,15 @@ impl PolledRecord {
     ) -> PolledRecord {
         let size = turn.ledger.size_of(record);
         let read = turn.hosts.storage.reads.get_mut(&(subscriber, partition));
+        let keeps_up = read.as_ref().is_none_or(|read| read.limit.is_none());
         let before = read.map(|read| read.poll(offset, size));
-        let left = size - before.map_or(0, |before| before.bytes);
+        let mut left = size - before.map_or(0, |before| before.bytes);
+        // A member that keeps up has processed the older writes of a long round as they came.
+        if let interval @ 1_001.. = turn.ledger.sizes.interval(record)
+            && keeps_up
+        {
+            left = scaled(left, 1_000, interval);
+        }
         let records = turn.ledger.thousandths_of_records(record, left);
         let part = (size > 0).then_some(Part { records, before, inner_bytes: None });
         PolledRecord::of_part(partition, offset, record, part, turn.now)

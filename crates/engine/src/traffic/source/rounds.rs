@@ -140,7 +140,13 @@ impl Source {
                     Congestion::Slowed(rate) => bytes_in(rate, time),
                     Congestion::Stalled | Congestion::Leaderless => 0,
                 };
-                Some(Queue { waiting: queue.waiting, share: share(target), sent })
+                // Any part of a record keeps a producer waiting for its ack.
+                let unit = if self.pipeline.awaits_ack { self.plan.record_bytes() } else { 1 };
+                Some(Queue {
+                    waiting: queue.waiting.next_multiple_of(unit),
+                    share: share(target),
+                    sent,
+                })
             }))
         };
         let (offered, memory) = (self.round.0, conditions.memory);

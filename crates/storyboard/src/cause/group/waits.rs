@@ -151,7 +151,14 @@ fn in_middle(reading: &Reading<'_>, wait: &Period) -> Option<Decision> {
     let decided = |kind| Some(reading.decided_at(position, kind));
     let obstacle = group.obstacle();
     if obstacle == Some(GroupObstacle::NoMembers) {
-        return exit(reading, position).or_else(|| decided(GroupDecision::NoMembers));
+        let is_rejected =
+            run.events().any(|it| matches!(it.fact, Fact::SessionTimeoutRejected { .. }));
+        let kind = if is_rejected {
+            GroupDecision::SessionTimeoutRejected
+        } else {
+            GroupDecision::NoMembers
+        };
+        return exit(reading, position).or_else(|| decided(kind));
     }
     let last_work = reading.events().rfind(|(_, event)| {
         event.at <= middle(wait)
