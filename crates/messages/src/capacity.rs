@@ -70,7 +70,7 @@ pub fn speed(bytes: u64) -> String {
 
 /// Bytes per second, or records per second if the traffic is given in records of a size.
 #[must_use]
-pub fn write_rate(bytes: u64, record_size: Option<u64>) -> String {
+pub fn traffic_rate(bytes: u64, record_size: Option<u64>) -> String {
     record_size
         .map_or_else(|| speed(bytes), |size| format!("{}/s", grouped((bytes + size / 2) / size)))
 }

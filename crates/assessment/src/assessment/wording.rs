@@ -108,7 +108,7 @@ impl Assessment {
                 "–".to_owned()
             }
             Some(Value { number, unit: Unit::Rate }) => {
-                capacity::write_rate(number, self.outcome.bytes.and_then(|it| it.record_size))
+                capacity::traffic_rate(number, self.outcome.bytes.and_then(|it| it.record_size))
             }
             Some(value) => value.text(lang),
             None => "–".to_owned(),

@@ -6,7 +6,7 @@ use highwater_protocol::produce::Acks;
 use highwater_protocol::{BrokerId, ErrorCode};
 
 use super::{Sentence, Teller};
-use crate::capacity::write_rate;
+use crate::capacity::traffic_rate;
 use crate::caption::acks;
 use crate::compose::{said, sentence, text};
 use crate::keys::Key;
@@ -19,7 +19,7 @@ impl Teller<'_> {
     }
 
     pub(super) fn rate(&self, bytes: u64) -> String {
-        write_rate(bytes, self.cluster.ledger().record_unit())
+        traffic_rate(bytes, self.cluster.ledger().record_unit())
     }
 
     pub(super) fn sent_by_application(&self, batch: BatchId, time: u64) -> Sentence {
