@@ -355,7 +355,8 @@ fn a_broker_that_stays_down_has_the_same_status_with_sizes() {
 
 #[test]
 fn a_healthy_group_on_many_partitions_has_no_backlog() {
-    for commit in ["auto", "after"] {
+    // An automatic commit is up to five seconds old.
+    for (commit, most_lag) in [("auto", 500), ("after", 100)] {
         let run = Assessment::of(&play(&format!(
             "brokers=3;{TOPIC} partitions=64;group t consumers=8 each=60ms commit={commit};\
              traffic 100/s to t producers=1;wait 20s"
@@ -369,7 +370,22 @@ fn a_healthy_group_on_many_partitions_has_no_backlog() {
         ]
         .map(|measure| run.number(measure));
         assert!(acknowledged.abs_diff(2_000) <= 2, "{acknowledged}");
-        assert!(backlog + lag <= 100 && wait < 1_500, "{commit}: {backlog} {lag} {wait}");
+        assert!(
+            backlog == 0 && lag <= most_lag && wait < 1_500,
+            "{commit}: {backlog} {lag} {wait}"
+        );
         assert_eq!(ack_time, 45);
+    }
+}
+
+#[test]
+fn an_automatic_commit_has_the_same_age_with_any_number_of_partitions() {
+    for partitions in [1, 64] {
+        let run = Assessment::of(&play(&format!(
+            "brokers=3;{TOPIC} partitions={partitions};group t consumers=1;\
+             traffic 1000/s to t;wait 23s;traffic off;wait 200ms;stop g1 crash;start g2;wait 1min"
+        )));
+        let repeated = run.number(Measure::Reprocessed);
+        assert!((2_000..=4_000).contains(&repeated), "{repeated} with {partitions}");
     }
 }

@@ -48,8 +48,8 @@ enum Stage {
     Write(Option<BrokerId>, Part),
     /// A leader exchanges messages with the producer and these followers, until none is left.
     Deliver { leader: BrokerId, followers: BrokerSet, left: usize },
-    /// All writes complete, and the consumers that keep up process and commit them.
-    Drain { left: usize },
+    /// All writes complete, and the consumers that keep up process them. `commits` adds an automatic commit.
+    Drain { commits: bool, left: usize },
     /// A leader's responses that are on their way to these followers get the records that it has appended since.
     Respond { leader: BrokerId, followers: BrokerSet },
     /// MirrorMaker gets what a leader has committed.
@@ -178,10 +178,17 @@ impl Cluster {
         if self.refinement.flushed_at.replace(self.now) == Some(self.now) {
             return;
         }
-        self.refinement.stages.push_back(Stage::Write(None, Part::DUE));
-        if self.has_long_rounds() {
-            let left = 2 * DELIVERIES_MAX * self.divisible_loads().count();
-            self.refinement.stages.push_back(Stage::Drain { left });
+        if !self.has_long_rounds() {
+            return self.refinement.stages.push_back(Stage::Write(None, Part::DUE));
+        }
+        let left = 2 * DELIVERIES_MAX * self.divisible_loads().count();
+        // The last automatic commit has covered the older ones.
+        let ages = self.members().iter().filter_map(|it| it.time_since_auto_commit(self.now));
+        let committed = ages.max().map(|age| (Part { age, ..Part::DUE }, true));
+        for (part, commits) in committed.into_iter().chain([(Part::DUE, false)]) {
+            self.refinement
+                .stages
+                .extend([Stage::Write(None, part), Stage::Drain { commits, left }]);
         }
     }
 
@@ -343,16 +350,19 @@ impl Cluster {
                 self.plan_for_fault(BrokerSet::of(broker), unnoticed, out);
                 false
             }
-            Stage::Deliver { left: 0, .. } | Stage::Drain { left: 0 } => false,
+            Stage::Deliver { left: 0, .. } | Stage::Drain { left: 0, .. } => false,
             Stage::Deliver { leader, followers, left } => {
                 let rest = Stage::Deliver { leader, followers, left: left - 1 };
                 self.repeat(rest, |cluster| {
                     cluster.deliver_now(&|it, sent| it.carries_load(sent, leader, followers), out)
                 })
             }
-            Stage::Drain { left } => self.repeat(Stage::Drain { left: left - 1 }, |cluster| {
-                cluster.deliver_now(&Cluster::carries_records, out) || cluster.process_now(out)
-            }),
+            Stage::Drain { commits, left } => {
+                self.repeat(Stage::Drain { commits, left: left - 1 }, |cluster| {
+                    cluster.deliver_now(&Cluster::carries_records, out)
+                        || cluster.process_now(commits, out)
+                })
+            }
         }
     }
 

@@ -33,8 +33,8 @@ impl Cluster {
         true
     }
 
-    /// Lets a member that keeps up finish its poll, or else make its automatic commit. Returns whether one has.
-    pub(super) fn process_now(&mut self, out: &mut Vec<Event>) -> bool {
+    /// Lets a member that keeps up finish its poll, or make its automatic commit if that is wanted. Returns whether one has.
+    pub(super) fn process_now(&mut self, commits: bool, out: &mut Vec<Event>) -> bool {
         let keeps_up = |member: &&GroupConsumer| {
             let group = self.group_at(member.group);
             member.is_up
@@ -44,7 +44,7 @@ impl Cluster {
         let has_work = |member: &&GroupConsumer| {
             (1..=1_000).contains(&member.time_in_poll(self.now))
                 && !member.is_in_commit_sync(self.now)
-                || member.can_commit_early()
+                || commits && member.can_commit_early()
         };
         let Some(member) = self.members().iter().filter(keeps_up).find(has_work) else {
             return false;
