@@ -37,10 +37,11 @@ pub fn losses(state: &Cluster, width: Millis) -> Vec<Range<Millis>> {
 pub fn delays(run: &Timeline) -> Vec<Range<Millis>> {
     /// Slow writes that follow each other this closely are one delay.
     const GAP_MS: Millis = 1_000;
-    let ledger = run.last_clusters().active().ledger();
+    let state = run.last_clusters().active();
+    let (ledger, slow) = (state.ledger(), SLOW_ACK_MS + state.traffic().usual_wait());
     let latencies = ledger.ack_latencies_in_node_time();
     let mut delays: Vec<Range<Millis>> = Vec::new();
-    for (sent, latency) in latencies.filter(|(_, latency)| *latency >= SLOW_ACK_MS) {
+    for (sent, latency) in latencies.filter(|(_, latency)| *latency >= slow) {
         match delays.last_mut().filter(|last| (last.start..=last.end + GAP_MS).contains(&sent)) {
             Some(last) => last.end = last.end.max(sent + latency),
             None => delays.push(sent..sent + latency),
