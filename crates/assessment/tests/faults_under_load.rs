@@ -150,6 +150,29 @@ fn an_overloaded_run_ends_with_its_script_and_counts_what_was_offered() {
 }
 
 #[test]
+fn an_overload_acknowledges_what_the_links_carry_and_fills_only_the_buffers() {
+    // Each broker receives every write, and a single leader sends it twice.
+    for (rate, partitions, carried) in
+        [(130, 6, 125.0), (300, 6, 125.0), (2_000, 3, 125.0), (70, 1, 62.5), (2_000, 1, 62.5)]
+    {
+        let run = play(&format!(
+            "brokers=3 network.speed=125MB/s;{TOPIC} partitions={partitions};traffic {rate}MB/s to t;wait 60s"
+        ));
+        let assessment = Assessment::of(&run);
+        let [acknowledged, waiting] =
+            [Measure::Acknowledged, Measure::Waiting].map(|it| assessment.number(it) as f64);
+        let buffers = f64::from(rate / 10) * 33.6e6;
+        // A member of the ISR can be more than a second ahead of its bytes.
+        assert!(
+            (0.9..=1.03).contains(&(acknowledged / (carried * 60e6))),
+            "{rate}: {acknowledged}"
+        );
+        assert!(waiting < 1.2 * buffers, "{rate} MB/s: {waiting}");
+        assert!(assessment.outcome.without_writes < 1_000, "{rate} MB/s");
+    }
+}
+
+#[test]
 fn the_longest_wait_stays_when_retention_overtakes_a_group() {
     let hours = [13, 15, 20].map(|days| {
         let run = play(&format!(
@@ -298,7 +321,8 @@ fn a_short_delivery_timeout_fails_only_the_writes_of_an_outage_with_many_partiti
     };
     assert_eq!(failed("wait 1s"), 0);
     let after_outage = failed("freeze 1;wait 8s;resume 1");
-    assert!((2_700..=4_000).contains(&after_outage), "{after_outage}");
+    // Record by record, 4.4 s of writes fail: the 3 s beyond the timeout, and the rest of each batch.
+    assert!((3_960..=4_840).contains(&after_outage), "{after_outage}");
 }
 
 #[test]
@@ -388,4 +412,17 @@ fn an_automatic_commit_has_the_same_age_with_any_number_of_partitions() {
         let repeated = run.number(Measure::Reprocessed);
         assert!((2_000..=4_000).contains(&repeated), "{repeated} with {partitions}");
     }
+}
+
+#[test]
+fn a_request_that_times_out_duplicates_no_more_than_kafkas_batch() {
+    let text = format!(
+        "brokers=3;set request.timeout.ms=3000;{TOPIC};idempotence off;\
+         traffic 50/s PRODUCERS;wait AT;freeze 1;wait 4s;resume 1;wait 3s;traffic off;wait 2s"
+    );
+    let [singles, loads] = both_ways(&text, |run| run.number(Measure::Duplicated));
+    assert!(
+        singles.iter().chain(&loads).all(|count| (1..=16).contains(count)),
+        "{singles:?} {loads:?}"
+    );
 }

@@ -233,8 +233,8 @@ pub(crate) struct Storage {
     pub(crate) appends: SmallMap<(BrokerId, PartitionId), u64>,
     /// The sizes of records that can still be in flight after traffic has changed, stopped or been divided, and the time of that.
     pub(crate) former_record_sizes: (Millis, SmallMap<PartitionId, u64>),
-    /// The leaders that would append traffic, even if the producer has yet to learn of them.
-    pub(crate) admitting_leaders: SmallMap<PartitionId, BrokerId>,
+    /// The leaders that would append traffic, even if the producer has yet to learn of them, and since when.
+    pub(crate) admitting_leaders: SmallMap<PartitionId, (BrokerId, Millis)>,
     /// The size of the records of each partition's traffic.
     pub(crate) record_sizes: SmallMap<PartitionId, u64>,
     /// What MirrorMaker writes to each partition.
@@ -272,6 +272,10 @@ impl Storage {
         // Appends that need all of the rest would never work off a backlog.
         let steady: u64 = own.map(|(_, rate)| rate).sum();
         limit.saturating_sub(fetched).max(steady * 5 / 4).clamp(1, limit.max(1))
+    }
+
+    pub(crate) fn admitting_leader(&self, partition: PartitionId) -> Option<BrokerId> {
+        self.admitting_leaders.get(&partition).map(|(leader, _)| *leader)
     }
 
     pub(crate) fn log(&self, broker: BrokerId, partition: PartitionId) -> LogBytes {

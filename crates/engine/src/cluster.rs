@@ -175,7 +175,10 @@ impl Cluster {
             Task::Timer(timer, cause) => {
                 kind = self.kind_of_timer(timer);
                 self.fire(timer, &mut Handling::of(cause, out));
-                if matches!(timer, Timer::Client(..)) && !self.is_producer_idle() {
+                if matches!(timer, Timer::Client(..))
+                    && kind == StepKind::Replication
+                    && !self.is_producer_idle()
+                {
                     kind = StepKind::Other;
                 }
             }
@@ -204,7 +207,8 @@ impl Cluster {
             kind = StepKind::Other;
         }
         // Whether writes time out depends on that backlog, which any step can change.
-        Some(if had_backlog || had_buffers || self.may_wait_for_backlog() {
+        let may_wait = had_backlog || had_buffers || self.may_wait_for_backlog();
+        Some(if may_wait || kind == StepKind::Load && !self.are_writes_on_their_way() {
             StepKind::Other
         } else {
             kind

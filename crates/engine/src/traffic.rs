@@ -4,6 +4,8 @@ mod blocking;
 mod source;
 
 #[doc(hidden)]
+use std::cmp::Reverse;
+
 pub use highwater_protocol::backpressure::Producers;
 use highwater_protocol::bandwidth::LimitedBy;
 use highwater_protocol::batching::Pipeline;
@@ -308,6 +310,13 @@ impl TrafficState {
         })
     }
 
+    /// The first partition whose producers are furthest below their rate.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn worst_slowdown(&self) -> Option<Slowdown> {
+        self.slowdowns().min_by_key(|slowdown| Reverse(slowdown.offered - slowdown.rate))
+    }
+
     /// Whether every write to a partition waits in the buffer until it is too late for an ack.
     pub(crate) fn is_expiring(&self, partition: PartitionId) -> bool {
         self.buffers.get(&partition).is_some_and(SendBuffer::expires_every_write)
@@ -323,8 +332,12 @@ impl TrafficState {
         for source in self.running_sources().filter(|source| source.has_sizes) {
             offered += source.steady_rate();
             if source.partitions().any(|partition| limit(partition).is_some()) {
-                let sent =
-                    |load: Load| load.accepted.min(limit(load.partition).unwrap_or(u64::MAX));
+                // What an outage keeps out of the buffer is no part of the slowdown.
+                let has_outage = source.stalled().next().is_some();
+                let sent = |load: Load| {
+                    let written = if has_outage { load.rate } else { load.accepted };
+                    written.min(limit(load.partition).unwrap_or(u64::MAX))
+                };
                 missing += source.steady_rate().saturating_sub(source.loads().map(sent).sum());
             }
         }

@@ -181,7 +181,7 @@ impl StatusLine {
         let line = leader_unknown(cluster)
             .or_else(|| out_of_sequence(cluster))
             .or_else(|| {
-                let slowest = cluster.traffic().slowdowns().min_by_key(|slowdown| slowdown.rate)?;
+                let slowest = cluster.traffic().worst_slowdown()?;
                 Some(StatusLine::new(Status::Slowdown(slowest), None))
             })
             .or_else(|| {

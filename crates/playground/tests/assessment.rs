@@ -218,7 +218,7 @@ fn many_producers_are_assumed_only_where_a_few_would_slow_down() {
 
 #[test]
 fn the_time_that_a_batch_lingers_is_no_delay() {
-    let run = own_faults("traffic 10/s; wait 10s", "kafka=4.4&linger.ms=800");
+    let run = own_faults("traffic 10/s; wait 10s", "linger.ms=800");
     assert!(run.outcome().ack_latency_p50 > Some(400));
     assert_eq!(strip::delays(&run), []);
 }

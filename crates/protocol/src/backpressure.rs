@@ -219,6 +219,10 @@ impl Workload {
         producers: Producers,
         shares: &[Share],
     ) -> Option<Share> {
+        // Writes that wait for followers can't take the link or the disk that those followers need.
+        if flow.leader == CLIENTS {
+            return Some(share);
+        }
         let fetched = || {
             let all = self.flows.iter().map(|(_, other)| other).zip(shares);
             all.filter(|(other, share)| other.fetcher() == flow.fetcher() && share.rate > 0)

@@ -128,6 +128,10 @@ impl Status {
         }
     }
 
+    fn has_outage(self) -> bool {
+        self.with_acks_all.stopped_partitions > 0 || self.read_obstacle.is_some()
+    }
+
     pub(crate) fn service(self, acks: Acks) -> Service {
         let waits_for_isr = acks == Acks::All;
         let writes = if waits_for_isr { self.with_acks_all } else { self.with_leader_ack };
@@ -200,6 +204,7 @@ impl<T: Copy + Eq> Changes<T> {
     }
 
     fn note(&mut self, at: Millis, value: T) {
+        self.0.pop_if(|(since, _)| *since == at);
         if !self.ends_with(value) {
             self.0.push((at, value));
         }
@@ -256,7 +261,11 @@ impl AvailabilityLog {
     /// Notes the state after a step, unless it ends within its millisecond.
     #[inline]
     pub(crate) fn note(&mut self, state: &Cluster, step: StepKind) {
-        self.is_current &= step == StepKind::Replication;
+        self.is_current &= match step {
+            StepKind::Replication => true,
+            StepKind::Load => self.changes.0.last().is_some_and(|(_, status)| !status.has_outage()),
+            StepKind::Other => false,
+        };
         if !self.is_current && state.next_at().is_none_or(|next| state.now() < next) {
             self.evaluate(state);
         }
@@ -268,15 +277,19 @@ impl AvailabilityLog {
         );
     }
 
+    /// Makes the next [`AvailabilityLog::note`] evaluate its state, whatever its step is.
+    pub(crate) fn invalidate(&mut self) {
+        self.is_current = false;
+    }
+
     fn evaluate(&mut self, state: &Cluster) {
         let status = Status::of(state);
         self.changes.note(state.now(), status);
         self.lacks_copies
             .note(state.now(), user_partitions(state).any(|id| state.lacks_copies(id)));
         // During a fault, any step can leave a member without records or block its commit.
-        let has_outage =
-            status.with_acks_all.stopped_partitions > 0 || status.read_obstacle.is_some();
-        self.is_current = state.members().is_empty() || !has_outage && !state.can_block_members();
+        self.is_current =
+            state.members().is_empty() || !status.has_outage() && !state.can_block_members();
     }
 
     pub(crate) fn periods(&self, until: Millis) -> impl Iterator<Item = (Range<Millis>, Status)> {

@@ -275,12 +275,13 @@ impl Recording {
     pub(crate) fn write_due_records(&mut self) {
         if !self.is_full() && self.head.active().has_long_rounds() {
             self.prepare(&Rc::new(Command::StopTraffic));
+            self.note_availability(StepKind::Other);
         }
     }
 
     /// Notes what just became of `head`, with the events in `scratch`, which is left empty.
     fn push(&mut self, cause: FrameCause, kind: StepKind) {
-        if kind == StepKind::Other {
+        if kind != StepKind::Replication {
             self.step_cost = budget::step_of(&self.head);
             self.note_elections();
             if self.client_availability.is_none() && self.head.active_site() == Site::Target {
@@ -298,9 +299,12 @@ impl Recording {
         let appended = self.scratch.iter().map(|it| budget::appended(it)).sum::<u32>();
         self.appended += appended;
         self.work += self.step_cost + appended;
-        self.availability.note(self.head.source(), kind);
-        if let Some(log) = &mut self.client_availability {
-            log.note(self.head.active(), kind);
+        if matches!(cause, FrameCause::Prepare(_)) {
+            // The next step follows within the same millisecond.
+            self.client_availability.iter_mut().for_each(AvailabilityLog::invalidate);
+            self.availability.invalidate();
+        } else {
+            self.note_availability(kind);
         }
         match self.keep {
             Keep::Frames => self.keep_frame(cause),
@@ -309,6 +313,13 @@ impl Recording {
         self.len += 1;
         if self.keep == Keep::Frames && self.len.is_multiple_of(self.keyframe_every) {
             self.keep_keyframe();
+        }
+    }
+
+    fn note_availability(&mut self, kind: StepKind) {
+        self.availability.note(self.head.source(), kind);
+        if let Some(log) = &mut self.client_availability {
+            log.note(self.head.active(), kind);
         }
     }
 

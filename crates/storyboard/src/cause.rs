@@ -178,6 +178,12 @@ fn of_run(run: &Timeline, assessment: &Assessment, scope: Scope) -> Option<Decis
         {
             backpressure::of_slowdown(run)
         }
+        Some(Measure::WithoutWrites)
+            if assessment.writes.waits_for == Some(WaitsFor::LowerWriteRate)
+                && let Some(decision) = backpressure::of_slow_follower(run) =>
+        {
+            Some(decision)
+        }
         // The outage is only the beginning of a group's wait.
         Some(Measure::WithoutReads)
             if assessment.harm(Measure::LongestWait).is_some()

@@ -56,7 +56,12 @@ impl Broker {
             Acks::None => {}
             Acks::Leader => self.answer_produce((batch, attempt), Ok(()), Some(append), turn),
             Acks::All => {
-                let expires = turn.now + turn.config.timings.request_timeout;
+                // The producer's timeout comes first, also for a part of a load that has arrived without a delay.
+                let is_instant = turn.ledger.has_sizes()
+                    && !turn.config.counts_steps
+                    && turn.ledger.sent_at(first) == turn.now;
+                let expires =
+                    turn.now + turn.config.timings.request_timeout + u64::from(is_instant);
                 let required = append.first.plus(count);
                 let waiting =
                     DelayedProduce { batch, attempt, partition, required, append, expires };

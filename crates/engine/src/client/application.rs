@@ -9,7 +9,7 @@ use crate::effects::ClientTimer;
 use crate::event::Fact;
 use crate::ids::BatchId;
 use crate::ledger::RECORDS_MAX;
-use crate::traffic::{Block, BlockCause, Part, Source};
+use crate::traffic::{Block, BlockCause};
 use crate::turn::Turn;
 
 /// The most records that the application reads from its source beside each new one.
@@ -56,11 +56,6 @@ impl Producer {
         });
         for first in Vec::from_iter(ready.map(|(first, _)| *first)) {
             self.write_from_source(first, turn);
-        }
-        // With sizes, the next record would otherwise include the time for which the application has waited.
-        let waiting = self.traffic.sources.values_mut().filter(|_| self.pending.is_empty());
-        if waiting.map(Source::end_wait_for_ack).fold(false, |any, has_waited| any | has_waited) {
-            self.write_part(&|_, _| true, Part::DUE, turn);
         }
     }
 

@@ -89,8 +89,7 @@ impl Producer {
     fn note_write_rate(&mut self, now: Millis, next: Millis) {
         let traffic = &mut self.traffic;
         let (offered, missing) = traffic.offered_and_missing_rate();
-        let slowest = traffic.slowdowns().min_by_key(|slowdown| slowdown.rate);
-        let Some(slowest) = slowest.filter(|_| missing > 0) else { return };
+        let Some(slowest) = traffic.worst_slowdown().filter(|_| missing > 0) else { return };
         let worst = &mut traffic.shortfall;
         worst.time += next.saturating_sub(worst.counted_until.max(now));
         worst.counted_until = worst.counted_until.max(next);
@@ -132,7 +131,7 @@ impl Producer {
         let storage = &turn.hosts.storage;
         let is_appended = load.is_none()
             || storage.appends.contains_key(&(leader, partition))
-            || storage.admitting_leaders.get(&partition) == Some(&leader);
+            || storage.admitting_leader(partition) == Some(leader);
         if is_appended && batch.appends.iter().all(|append| append.broker != leader) {
             let rate = storage.rate_for_backlog(leader, limit.rate);
             let time = time_for(turn.ledger.batch_size(batch), rate).unwrap_or(0);

@@ -62,6 +62,9 @@ impl Producer {
             self.expire_before_ack(batch, turn);
         }
         self.pending.remove(&batch);
+        if self.pending.is_empty() {
+            self.traffic.sources.values_mut().for_each(|source| source.end_wait_for_ack(turn.now));
+        }
         let queue = &mut self.accumulator.queues[queue];
         queue.in_flight.retain(|sent| sent.batch != batch);
         self.errors.0.remove(&queue.partition);

@@ -82,8 +82,8 @@ impl Producer {
             .flatten()
             .filter(|_| !turn.ledger.has_sizes() || self.reserve_leader(to, batch, turn));
         let partition = self.accumulator.queues[queue].partition;
-        if request.is_some() && turn.hosts.storage.admitting_leaders.get(&partition) == Some(&to) {
-            self.expire_unappended(batch, turn);
+        if request.is_some() && turn.hosts.storage.admitting_leader(partition) == Some(to) {
+            self.expire_before_send(batch, turn);
         }
         let state = &mut self.accumulator.queues[queue];
         let (Some(request), Some(pending)) = (request, self.pending.get_mut(&batch)) else {

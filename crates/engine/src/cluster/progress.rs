@@ -9,6 +9,7 @@ use highwater_protocol::{BrokerId, PartitionId};
 
 use super::Cluster;
 use crate::capacity::{CatchUp, Transfer};
+use crate::traffic::BlockCause;
 
 #[doc(hidden)]
 impl Cluster {
@@ -87,11 +88,16 @@ impl Cluster {
         })
     }
 
-    /// Whether a member of one of a leader's ISRs can't keep up with the traffic.
+    /// Whether a member of one of a leader's ISRs can't keep up with the traffic, or with what full buffers leave of it.
     pub(super) fn is_overloaded(&self, leader: BrokerId) -> bool {
-        self.hosts.storage.transfers.iter().any(|it| {
-            it.flow.leader == leader && it.flow.is_in_sync && it.share.rate < it.flow.write_rate
-        })
+        let is_blocked =
+            || self.buffer_use().is_some_and(|it| it.blocked_by == Some(BlockCause::SlowReplica));
+        let is_slow = |Transfer { partition, flow, share, .. }: &Transfer| {
+            share.rate < flow.write_rate
+                || flow.is_behind && !self.traffic().buffers.contains_key(partition) && is_blocked()
+        };
+        let mut transfers = self.hosts.storage.transfers.iter();
+        transfers.any(|it| it.flow.leader == leader && it.flow.is_in_sync && is_slow(it))
     }
 
     /// Whether a follower fetches, and has not reached the ISR.

@@ -14,6 +14,8 @@ pub enum StepKind {
     /// Records were appended, replicated or read. In the clusters that clients use or have used, processes, links,
     /// disks, metadata, settings, leaders, committed ISRs and the producer are as before, and no group is rebalancing.
     Replication,
+    /// The same, but a load has written or got an ack. No partition that served the producer has stopped doing so.
+    Load,
     /// Anything.
     Other,
 }
@@ -25,6 +27,7 @@ impl Cluster {
             | Message::Fetch(_)
             | Message::FetchAnswer(_)
             | Message::ConsumerAsks(_) => self.kind_of_replication(),
+            Message::ProduceAnswer { result: Ok(()), .. } => self.kind_of_load(),
             _ if matches!((sent.from, sent.to), (Node::Member(_), _) | (_, Node::Member(_))) => {
                 self.kind_of_replication()
             }
@@ -49,9 +52,30 @@ impl Cluster {
                 ClientTimer::RequestTimeout { .. }
                 | ClientTimer::DeliveryTimeout(_)
                 | ClientTimer::Traffic(_),
-            ) if self.is_producer_idle() => self.kind_of_replication(),
+            ) => {
+                if self.is_producer_idle() {
+                    self.kind_of_replication()
+                } else {
+                    self.kind_of_load()
+                }
+            }
             _ => StepKind::Other,
         }
+    }
+
+    fn kind_of_load(&self) -> StepKind {
+        let is_plain = self.has_sizes() && self.kind_of_replication() == StepKind::Replication;
+        if is_plain { StepKind::Load } else { StepKind::Other }
+    }
+
+    /// Whether no producer is slowed, and every batch is on its first way to its leader.
+    pub(super) fn are_writes_on_their_way(&self) -> bool {
+        self.traffic().buffers.is_empty()
+            && self.producer.pending.iter().all(|(id, pending)| {
+                pending.attempt == 1
+                    && pending.to.is_some()
+                    && pending.to == self.elected_leader(self.ledger.batch(*id).partition)
+            })
     }
 
     /// Whether the producer waits for no batch, reaches a broker, and writes no load.

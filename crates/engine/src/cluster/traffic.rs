@@ -183,11 +183,13 @@ impl Cluster {
         let block = blocked_by.map(|cause| Block { cause, after });
         let first_block = &mut self.producer.traffic.shortfall.first_block;
         *first_block = first_block.or(block);
-        // A slow replica has an event of its own.
+        // A slowdown has an event of its own.
+        let is_slowed = self.traffic().slowdowns().next().is_some();
         match (former, blocked_by) {
             (_, Some(BlockCause::NoMetadata)) => self.effects.fact(Fact::SendAwaitsMetadata),
-            (None, Some(BlockCause::Outage)) => self.effects.fact(Fact::BufferFull { memory }),
             (None, Some(BlockCause::Ack)) => self.effects.fact(Fact::SendAwaitsAck),
+            (None, Some(BlockCause::SlowReplica)) if is_slowed => {}
+            (None, Some(_)) => self.effects.fact(Fact::BufferFull { memory }),
             (Some(BlockCause::Outage | BlockCause::NoMetadata | BlockCause::Ack), None) => {
                 self.effects.fact(Fact::SendResumed);
             }
@@ -222,21 +224,39 @@ impl Cluster {
             let waiting = buffered + unanswered + source.held_bytes(partition);
             let queue = |congestion| (PartitionQueue { congestion, waiting }, wait);
             // With `acks=0`, a write that has been sent is complete.
-            let will_wait =
-                source.retries_until_timeout() && (acks != Acks::None || unanswered > 0);
+            let is_unsent = unanswered > 0
+                || source.pipeline.awaits_ack && self.silent_broker(partition).is_none();
+            let will_wait = source.retries_until_timeout() && (acks != Acks::None || is_unsent);
             if lacks_leader {
                 return queue(Congestion::Leaderless);
             } else if will_wait || wait >= LONG_WAIT {
                 return queue(Congestion::Stalled);
             }
         }
-        match buffer.filter(|buffer| buffer.is_slowed() || buffered > buffer.record_size) {
-            Some(buffer) => {
-                let congestion = Congestion::Slowed(buffer.rates.sent);
-                (PartitionQueue { congestion, waiting: buffered }, 0)
-            }
-            None => (PartitionQueue { congestion: Congestion::None, waiting: 0 }, 0),
+        let buffer = buffer.filter(|buffer| buffer.is_slowed() || buffered > buffer.record_size);
+        let sent = buffer.map(|buffer| buffer.rates.sent);
+        let committed = self.commit_rate(source, partition);
+        let Some(rate) = sent.into_iter().chain(committed).min() else {
+            return (PartitionQueue { congestion: Congestion::None, waiting: 0 }, 0);
+        };
+        // A batch keeps its memory until it is acknowledged.
+        let unanswered = committed.map_or(0, |_| self.unanswered_traffic(source, partition).0);
+        (PartitionQueue { congestion: Congestion::Slowed(rate), waiting: buffered + unanswered }, 0)
+    }
+
+    /// The rate of the slowest member of the ISR that has fallen behind, if an application's finite buffers wait for it.
+    fn commit_rate(&self, source: &Source, partition: PartitionId) -> Option<u64> {
+        if source.plan.traffic.acks != Acks::All
+            || source.producers().is_none()
+            || self.config.counts_steps
+        {
+            return None;
         }
+        let transfers = self.hosts.storage.transfers.iter();
+        transfers
+            .filter(|it| it.partition == partition && it.flow.is_in_sync && it.flow.is_behind)
+            .map(|it| it.share.rate)
+            .min()
     }
 
     /// The bytes of a partition's traffic that have no result yet, and for how long the oldest have waited.

@@ -219,16 +219,20 @@ impl Cluster {
     fn note_writes(&mut self) -> bool {
         let mut appends = SmallMap::new();
         self.hosts.storage.record_sizes.clear();
-        self.hosts.storage.admitting_leaders.clear();
+        let former = std::mem::take(&mut self.hosts.storage.admitting_leaders);
         for load in self.producer.traffic.loads() {
             let elected = self.elected_leader(load.partition).and_then(|id| self.broker(id));
+            // A saturated leader gets smaller records than the application offers.
+            let limit = elected.and_then(|leader| self.hosts.append_limit(leader.id));
+            let largest = limit.map_or(u64::MAX, |limit| bytes_in(limit.rate, load.interval));
             if let Some(leader) =
                 elected.filter(|leader| self.admits(leader, load.partition, load.acks))
             {
-                let leader = leader.id;
-                self.hosts.storage.admitting_leaders.insert(load.partition, leader);
+                let known = former.get(&load.partition).filter(|(id, _)| *id == leader.id);
+                let entry = known.copied().unwrap_or((leader.id, self.now));
+                self.hosts.storage.admitting_leaders.insert(load.partition, entry);
             }
-            self.hosts.storage.record_sizes.insert(load.partition, load.record_size);
+            self.hosts.storage.record_sizes.insert(load.partition, load.record_size.min(largest));
             if let Some(leader) = self.appending_leader(&load).filter(|_| load.rate > 0) {
                 *appends.get_or_insert_with((leader, load.partition), || 0) += load.rate;
             }

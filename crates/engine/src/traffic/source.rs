@@ -77,6 +77,8 @@ pub(crate) struct Source {
     remainder: u64,
     /// The bytes of this round, and how many of them fit into the buffer.
     round: (u64, u64),
+    /// The most that the producers write in a round at the present round trips.
+    largest_round: u64,
     /// The bytes per second that fit into the buffer in the long run, if that is not all of them.
     accepted_rate: Option<u64>,
     pub(crate) blocking: Blocking,
@@ -156,6 +158,7 @@ impl Source {
             deferred: 0,
             remainder: 0,
             round: (1, 1),
+            largest_round: u64::MAX,
             accepted_rate: None,
             blocking: Blocking::default(),
         }
@@ -233,15 +236,19 @@ impl Source {
         self.has_sizes && self.record_size() > self.plan.record_bytes()
     }
 
-    /// Refuses what is due, and ends a round in which the application has waited for one ack. Returns whether it is such a round.
-    pub(crate) fn end_wait_for_ack(&mut self) -> bool {
+    /// Refuses what has fallen due while the application waited for one ack during an outage, and ends that round.
+    pub(crate) fn end_wait_for_ack(&mut self, now: Millis) {
         let one_each = u64::from(self.pipeline.producers.count) * self.plan.record_bytes();
-        let has_waited =
-            self.pipeline.awaits_ack && self.joins_records() && self.round.1 <= one_each;
-        if has_waited {
-            (self.round.1, self.turns) = (0, 0);
+        if self.pipeline.awaits_ack
+            && self.joins_records()
+            && self.round.1 <= one_each
+            && self.stalled().next().is_some()
+        {
+            self.round.1 = 0;
+            self.hold_due_writes(now);
+            (self.round.1, self.turns) = (self.round.0.min(self.largest_round), 0);
+            self.targets.iter_mut().for_each(|target| target.is_stalled = false);
         }
-        has_waited
     }
 
     /// Whether the next write needs a new plan.

@@ -174,7 +174,7 @@ fn was_made(evidence: &Evidence<'_>, decision: &Decision) -> Option<bool> {
         DecisionKind::KeylessAvoided => run.last().traffic().has_avoided_partition(),
         DecisionKind::KeylessStayed => !run.last().traffic().has_avoided_partition(),
         DecisionKind::SlowLeader(slow) => state.hosts().limit(slow, Limit::NetworkSpeed).or(state.hosts().limit(slow, Limit::DiskSpeed)).is_some() && state.traffic().slowdowns().any(|slowdown| slowdown.broker == slow && slowdown.is_leader),
-        DecisionKind::SlowFollower(slow) => run.acks() == Acks::All && state.traffic().slowdowns().any(|slowdown| slowdown.broker == slow && !slowdown.is_leader),
+        DecisionKind::SlowFollower(slow) => run.acks() == Acks::All && (state.isr(id).contains(slow) && state.is_falling_behind(slow, id) || state.traffic().slowdowns().any(|slowdown| slowdown.broker == slow && !slowdown.is_leader)),
         DecisionKind::BatchesTooSmall => state.traffic().slowdowns().any(|slowdown| slowdown.is_of_producers),
         DecisionKind::AwaitedEachAck => facts.any(|fact| matches!(fact, Fact::SendAwaitsAck)),
         DecisionKind::SentByApplication => facts.any(|fact| matches!(fact, Fact::SentByApplication { .. })),

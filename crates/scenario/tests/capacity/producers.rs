@@ -171,3 +171,12 @@ fn a_record_or_a_batch_has_to_fit_into_the_buffer() {
         assert!(errors[0].to_string().ends_with("1B … 100kB (buffer.memory)"), "{errors:?}");
     }
 }
+
+#[test]
+fn a_follower_that_falls_behind_leaves_the_isr_although_the_buffers_are_full() {
+    for traffic in ["50MB/s", "35MB/s", "200MB/s", "50MB/s producers=4 batch.size=1MB"] {
+        play(&format!(
+            "brokers=3; topic t rf=3 min.insync.replicas=2; disk-speed 2 30MB/s; traffic {traffic}; wait 80s; expect isr = 0,1"
+        ));
+    }
+}

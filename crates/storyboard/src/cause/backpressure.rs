@@ -2,6 +2,7 @@
 
 use highwater_engine::{Fact, PartitionId};
 use highwater_protocol::keyless::Partitioner;
+use highwater_protocol::produce::Acks;
 use highwater_scenario::Timeline;
 
 use super::{Decision, DecisionKind};
@@ -52,11 +53,7 @@ pub(super) fn of_changed_producer(
 
 /// The replica that has held the producers furthest below their rate: at the end, or else when they began to slow down.
 pub(super) fn of_slowdown(run: &Timeline) -> Option<Decision> {
-    let worst_at = |position| {
-        let state = run.state_at(position);
-        let slowdowns = state.traffic().slowdowns();
-        Some((slowdowns.max_by_key(|slowdown| slowdown.offered - slowdown.rate)?, position))
-    };
+    let worst_at = |position| Some((run.state_at(position).traffic().worst_slowdown()?, position));
     let worst_start = || {
         let starts = run.events().filter_map(|event| match event.fact {
             Fact::ProducersSlowed { rate, offered, .. }
@@ -75,4 +72,17 @@ pub(super) fn of_slowdown(run: &Timeline) -> Option<Decision> {
         DecisionKind::SlowFollower(slowdown.broker)
     };
     Some(Decision::new(kind, slowdown.partition, position))
+}
+
+/// A member of the ISR that has fallen behind writes with `acks=all`: at the end, or else before an ISR first changed.
+pub(super) fn of_slow_follower(run: &Timeline) -> Option<Decision> {
+    let at = |position| {
+        let mut copies = run.state_at(position).catch_ups().into_iter();
+        let slow = copies.find(|copy| copy.is_in_sync && copy.rate <= copy.write_rate)?;
+        Some(Decision::new(DecisionKind::SlowFollower(slow.follower), slow.partition, position))
+    };
+    let change = run.events().find(|event| matches!(event.fact, Fact::IsrChangeProposed { .. }));
+    at(run.len())
+        .or_else(|| at(run.position_of(change?.id)?.checked_sub(1)?))
+        .filter(|_| run.acks() == Acks::All)
 }

@@ -85,13 +85,13 @@ pub(super) fn of_run(run: &Timeline, measure: Measure, scope: Scope) -> Option<D
         Subject::Outage => outage::of_run(run, measure, partition).or_else(|| {
             (measure == Measure::WithoutReads).then(|| group::waits::of_obstacle(run, partition))?
         }),
-        // The writes wait for the leader or for their own batches, under any `acks`.
-        Subject::AckTime if has_limit_besides_isr(run) => backpressure::of_slowdown(run),
         Subject::Slowdown => backpressure::of_slowdown(run),
         Subject::Block => {
             backpressure::of_block(run, partition).or_else(|| backpressure::of_slowdown(run))
         }
-        Subject::AckTime => Decision::of_ack(&first_write(run, scope)?),
+        Subject::AckTime => {
+            backpressure::of_slowdown(run).or_else(|| Decision::of_ack(&first_write(run, scope)?))
+        }
         Subject::Storage => {
             let replicas = run.last().registration(partition)?.replicas.len();
             Some(Decision::of_whole_run(run, partition, DecisionKind::Stored { replicas }))
@@ -141,6 +141,7 @@ pub(super) fn of_change(
             .or_else(|| outage::of_changed_quorum(better, worse, measure, partition)),
         // Each run has a cause of its own, because the better one has made no decision instead.
         Subject::Slowdown | Subject::Block => None,
+        // The writes wait for the leader or for their own batches, under any `acks`.
         Subject::AckTime if has_limit_besides_isr(worse) => None,
         Subject::AckTime => {
             // Without harm, the compared times are those of a healthy write.

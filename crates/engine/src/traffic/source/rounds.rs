@@ -65,6 +65,7 @@ impl Source {
     /// Divides the next round among the partitions, and decides how much of it fits into the buffer.
     pub(crate) fn plan_round(&mut self, conditions: &Conditions) {
         let most = bytes_in(conditions.highest_rate.min(WRITE_RATE_MAX), self.interval());
+        self.largest_round = most;
         if self.has_sizes
             && !conditions.lacks_metadata
             && !conditions.queues.iter().any(PartitionQueue::is_stalled)
