@@ -11,7 +11,7 @@ runs:
   steps:
     - uses: actions/setup-node@v7
       with:
-        node-version: 22
+        node-version: 26
         cache: npm
         cache-dependency-path: web/package-lock.json
     - run: rustup toolchain install

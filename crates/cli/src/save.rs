@@ -110,7 +110,7 @@ fn links(path: &Path) -> impl Iterator<Item = PathBuf> {
 }
 
 fn folder_of(path: &Path) -> &Path {
-    path.parent().filter(|parent| *parent != "").unwrap_or(Path::new("."))
+    path.parent().filter(|parent| !parent.is_empty()).unwrap_or(Path::new("."))
 }
 
 fn not_written(path: &Path, error: &io::Error) -> CommandResult {

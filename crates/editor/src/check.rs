@@ -140,7 +140,7 @@ impl Document<'_> {
 
     fn example(&self, line: u32) -> Option<Example> {
         let (first, rest) = self.statement(line).split_first()?;
-        let head = Some(self.source(first)).filter(|_| first.category == Category::Statement)?;
+        let head = (first.category == Category::Statement).then_some(self.source(first))?;
         if !["until", "expect"].contains(&head.as_str()) {
             return Some(Example { key: head, prefix: String::new() });
         }

@@ -64,7 +64,7 @@ pub fn comparison(real: &Witness, engine: &Witness, others: &[&str]) -> String {
         let said = said.map_or(&[][..], |(_, states)| states);
         table(&mut html, partition, &kafka, &states.join("\n"), &said.join("\n"));
     }
-    let group = Some(("group", &real.group, &engine.group)).filter(|_| !real.group.is_empty());
+    let group = (!real.group.is_empty()).then_some(("group", &real.group, &engine.group));
     let tables = if Totals::read(real).is_some() {
         vec![("totals", &real.heard, &engine.heard)]
     } else {

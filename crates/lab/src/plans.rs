@@ -333,7 +333,7 @@ pub(crate) fn kept(topic: &TopicSetup) -> Vec<String> {
     let policy = match policy {
         CleanupPolicy::CompactAndDelete => Some("compact,delete"),
         CleanupPolicy::Compact => Some("compact"),
-        CleanupPolicy::Delete => Some("compact").filter(|_| *topic.name == *OFFSETS_TOPIC),
+        CleanupPolicy::Delete => (*topic.name == *OFFSETS_TOPIC).then_some("compact"),
     };
     let mut settings = Vec::new();
     let mut set = |name: &str, value: Option<u64>| {

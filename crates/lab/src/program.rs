@@ -36,7 +36,6 @@ use crate::source;
 use crate::witness::{file_name, with_settings};
 
 /// Does what the command line says.
-#[must_use]
 pub fn run(words: &[String]) -> ExitCode {
     if words.first().is_some_and(|word| word == room::INSIDE) {
         return ExitCode::from(inside(&words[1..]).unwrap_or_else(complain));

@@ -88,7 +88,7 @@ fn one_record(cluster: &Cluster, settings: &Settings) -> Option<Produce> {
     let key = plan.and_then(|plan| plan.partitioning?.key(0));
     Some(Produce {
         acks: settings.acks().or(plan.map(|plan| plan.traffic.acks)).unwrap_or(Acks::All),
-        retries: Some(RETRIES).filter(|_| !cluster.config().has_default_clients()),
+        retries: (!cluster.config().has_default_clients()).then_some(RETRIES),
         key: key.map(|name| RecordKey { name: name.into(), is_tombstone: false }),
         ..Produce::new(unused_name(cluster)?, PartitionId(0))
     })

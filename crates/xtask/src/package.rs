@@ -41,7 +41,7 @@ fn list_with_checksums(folder: &Path) -> io::Result<()> {
     for entry in entries {
         let (name, bytes) = (entry.file_name(), fs::read(entry.path())?);
         progress::note(&format!("{:>6} kB  {}", bytes.len().div_ceil(1000), name.display()));
-        sums += &format!("{:x}  {}\n", Sha256::digest(bytes), name.display());
+        sums += &format!("{}  {}\n", hex::encode(Sha256::digest(bytes)), name.display());
     }
     fs::write(folder.join("SHA256SUMS"), sums)
 }

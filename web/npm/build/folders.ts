@@ -6,11 +6,12 @@ import { fileURLToPath } from "node:url";
 
 export const repository = fileURLToPath(new URL("../../..", import.meta.url));
 
-const ONLY_FOR_NPM = /^api$/;
+/** The npm package's sources, and the lock that trunk leaves behind. */
+const NOT_FOR_SITES = /^(api|\.trunk-lock)$/;
 
 /** The playground and the editor stay: `<highwater-play>` shows the one, and a figure's menu opens both. */
 const NOT_FOR_EMBEDS = [
-  ONLY_FOR_NPM,
+  NOT_FOR_SITES,
   /\.(br|gz)$/,
   /^(before|cluster_bg|docs|foresee_bg|learn|library|offline|played|robots|sitemap|story)\b/,
   // The editor's picker runs search.js on entries of its own.
@@ -45,7 +46,7 @@ function withoutSiteLinks(html: string): string {
 }
 
 export function writeSite(dist: string, folder: string): void {
-  copy(dist, folder, [ONLY_FOR_NPM]);
+  copy(dist, folder, [NOT_FOR_SITES]);
 }
 
 export function writeEmbed(dist: string, folder: string, version: string): void {

@@ -175,7 +175,7 @@ pub(super) fn consumer(cluster: &Cluster) -> ConsumerView {
     let skipped = consumer.read.len().saturating_sub(READ_MAX);
     let names = consumer.read[skipped..].iter();
     ConsumerView {
-        position: Some(consumer.position.0).filter(|_| consumer.seeking == Seeking::Done),
+        position: (consumer.seeking == Seeking::Done).then_some(consumer.position.0),
         read: names.map(|(_, entry)| super::record_name(cluster, entry.record)).collect(),
     }
 }

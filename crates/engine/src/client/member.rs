@@ -278,8 +278,7 @@ impl GroupConsumer {
     fn set_alarm(&mut self, turn: &mut Turn<'_>) {
         let deadline = (self.polled + self.config.max_poll_interval + 1)
             .saturating_sub(self.skipped_since_poll);
-        let deadline =
-            Some(deadline).filter(|_| self.is_busy(turn.now) && self.generation.is_some());
+        let deadline = (self.is_busy(turn.now) && self.generation.is_some()).then_some(deadline);
         let done_at = self.work.iter().filter_map(|task| task.done_at).min();
         let drained = self.drain_deadline.filter(|at| turn.now < *at);
         let next = [done_at, deadline, drained, self.commit_alarm(turn.now), self.again]

@@ -193,7 +193,7 @@ impl Producer {
     pub(crate) fn precedes(&self, first: (BatchId, u32), second: (BatchId, u32)) -> bool {
         let sent = |attempt: (BatchId, u32)| {
             let queue = &self.accumulator.queues[self.accumulator.queue_of(attempt.0)?];
-            Some((queue.instance, queue.sent(attempt.0)?.request)).filter(|_| self.awaits(attempt))
+            self.awaits(attempt).then_some((queue.instance, queue.sent(attempt.0)?.request))
         };
         sent(first).zip(sent(second)).is_some_and(|((one, first), (other, second))| {
             one == other && first.to == second.to && first != second

@@ -362,7 +362,7 @@ impl Cluster {
     /// When a heartbeat brings the news that all have to join again, or somebody finds new partitions.
     fn next_rebalance(&self, which: usize) -> Option<Millis> {
         let refresh = self.now - self.now % METADATA_MAX_AGE + METADATA_MAX_AGE;
-        let refresh = Some(refresh).filter(|_| self.has_new_partitions(which));
+        let refresh = self.has_new_partitions(which).then_some(refresh);
         let GroupNode { members, groups, .. } = &self.group;
         let group = &groups[which].group;
         let is_preparing = matches!(group.state, GroupState::PreparingRebalance(_));

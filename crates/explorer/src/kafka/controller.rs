@@ -38,7 +38,7 @@ impl Kafka {
     ) -> bool {
         let Some(stored) = world.controller.image().brokers.get(broker) else { return false };
         let process = IncarnationId(stored.incarnation.0 + 1);
-        let left_behind = Some(stored.epoch).filter(|_| ended_cleanly);
+        let left_behind = ended_cleanly.then_some(stored.epoch);
         // Whoever is not fenced has a session that still runs: that it ends is a step of its own.
         let session = if stored.fenced { SessionState::Expired } else { SessionState::Valid };
         let request = RegisterBroker::of_process(broker, process, left_behind);

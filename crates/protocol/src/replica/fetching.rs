@@ -30,7 +30,7 @@ impl Replica {
             leader_epoch: self.leader_epoch.filter(|_| kafka.fences_fetch()),
             last_fetched_epoch: latest.filter(|_| on_fetch),
             log_start: self.log.start(),
-            broker_epoch: Some(broker_epoch).filter(|_| kafka.checks_broker_epoch()),
+            broker_epoch: kafka.checks_broker_epoch().then_some(broker_epoch),
         })
     }
 

@@ -12,8 +12,8 @@ use crate::child::{self, Programs};
 use crate::places::Places;
 use crate::progress;
 
-/// The oldest Node whose test runner the tests are written for.
-const NODE_MAJOR_MIN: u32 = 20;
+/// The same version as `engines` in web/package.json.
+const NODE_MAJOR_MIN: u32 = 26;
 
 /// Installs what package-lock.json names, when that is not what is there.
 pub(super) fn ensure(places: &Places, programs: &Programs) -> Result<()> {

@@ -15,49 +15,49 @@ use crate::progress;
 /// Platform, the release's target, and the archive's SHA-256.
 type Checksums = [(&'static str, &'static str, &'static str); 4];
 
-const TRUNK_0_21_14: Checksums = [
-    (
-        "linux-x86_64",
-        "x86_64-unknown-linux-gnu",
-        "f2b4680cd239693a646a2795e4633c625328d7b2a044fbe749fa3a2fe9e7036b",
-    ),
-    (
-        "linux-aarch64",
-        "aarch64-unknown-linux-gnu",
-        "b1d8e60e454f7fc182d9a4d95d1506ffbae947d8ba90f8f6f02da93b60f980f9",
-    ),
-    (
-        "macos-x86_64",
-        "x86_64-apple-darwin",
-        "f1ba0e3bbe24e0ae219c6d22c33e24e2825c1608dd27c2556e323495110f1a95",
-    ),
-    (
-        "macos-aarch64",
-        "aarch64-apple-darwin",
-        "764e299dd50d89442a4e96a236349f57961984b701e74d3dbdb39cd1c9f5101e",
-    ),
-];
-
-const BINDGEN_0_2_130: Checksums = [
+const TRUNK_0_22_1: Checksums = [
     (
         "linux-x86_64",
         "x86_64-unknown-linux-musl",
-        "9687f3bb551b9f66f37ed32a40d7913a00f7962db653054e56857bc306c3227f",
+        "a1fe5cd6b053f5a76f66b598d296022a7f06f56def6013cc16cd6897d53f5363",
     ),
     (
         "linux-aarch64",
         "aarch64-unknown-linux-musl",
-        "99ffc93ce80081b91632e2b539b782821a8f3439ab0fddc645287462b2f55d3d",
+        "8c84a939aaf48bbdac2d78195c932adb319e610fb2cbf791bae07b2660cf3e46",
     ),
     (
         "macos-x86_64",
         "x86_64-apple-darwin",
-        "eb209c115b7cb95832423c1aa3f4d06d6c53f63ef74fc4b6fb79ef0b2eea5f10",
+        "55b5cf2d6a23201f555cc561cc07157989581cc720a260505f8e98aae67abcf7",
     ),
     (
         "macos-aarch64",
         "aarch64-apple-darwin",
-        "b90ddb9357f584b1af897d58ad77e4cce2b48fc17e2a967bc249a87f72809444",
+        "18e381936c848700fefb9ee3f64f362419fab700200eefee323ebc0d00a8e9db",
+    ),
+];
+
+const BINDGEN_0_2_132: Checksums = [
+    (
+        "linux-x86_64",
+        "x86_64-unknown-linux-musl",
+        "b541dbefbab6f8aa68dd86bc0f52a3877bd5ef042bc851639616536ead9bc630",
+    ),
+    (
+        "linux-aarch64",
+        "aarch64-unknown-linux-gnu",
+        "3cd5cea0fe583f0eb83a65727bbb5b996c080f97b618855c0635dee43686a7d6",
+    ),
+    (
+        "macos-x86_64",
+        "x86_64-apple-darwin",
+        "33a0e720fe634227bb59deda081c22b9526007bd706e6af73547c16be77c78ff",
+    ),
+    (
+        "macos-aarch64",
+        "aarch64-apple-darwin",
+        "b269bd7c7f44fb375227c587962e97dc45a5fdded31947d316ec0920c3ac5bdc",
     ),
 ];
 
@@ -74,13 +74,13 @@ struct Archive<'a> {
 fn pinned(program: &str, version: &str, platform: &str) -> Option<Archive<'static>> {
     let find = |checksums: Checksums| checksums.into_iter().find(|row| row.0 == platform);
     match (program, version) {
-        ("trunk", "0.21.14") => {
-            let (_, target, sha256) = find(TRUNK_0_21_14)?;
+        ("trunk", "0.22.1") => {
+            let (_, target, sha256) = find(TRUNK_0_22_1)?;
             let path = format!("trunk-rs/trunk/releases/download/v{version}/trunk-{target}.tar.gz");
             Some(Archive { path, sha256, folder: String::new(), binaries: &["trunk"] })
         }
-        ("wasm-bindgen", "0.2.130") => {
-            let (_, target, sha256) = find(BINDGEN_0_2_130)?;
+        ("wasm-bindgen", "0.2.132") => {
+            let (_, target, sha256) = find(BINDGEN_0_2_132)?;
             let folder = format!("wasm-bindgen-{version}-{target}");
             let path =
                 format!("wasm-bindgen/wasm-bindgen/releases/download/{version}/{folder}.tar.gz");
@@ -142,7 +142,7 @@ impl Archive<'_> {
 }
 
 fn sha256(bytes: &[u8]) -> String {
-    format!("{:x}", Sha256::digest(bytes))
+    hex::encode(Sha256::digest(bytes))
 }
 
 #[cfg(test)]

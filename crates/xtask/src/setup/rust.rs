@@ -16,9 +16,8 @@ use crate::progress;
 
 pub(crate) const WASM_TARGET: &str = "wasm32-unknown-unknown";
 
-/// The version this project is tested with. Newer ones need a newer compiler than
-/// rust-toolchain.toml asks for.
-const TRUNK_VERSION: &str = "0.21.14";
+/// The version this project is tested with.
+const TRUNK_VERSION: &str = "0.22.1";
 
 /// A program that `cargo install` builds.
 pub(super) struct CargoTool {
@@ -30,7 +29,7 @@ pub(super) struct CargoTool {
     why: &'static str,
     /// How long it takes to compile on two cores.
     minutes: u8,
-    /// They leave out TLS: set-up provides everything that the tools would download.
+    /// They leave out the features that the project does not use. Trunk does not compile without TLS.
     options: &'static [&'static str],
 }
 
@@ -41,7 +40,7 @@ pub(super) fn trunk() -> CargoTool {
         program: "trunk",
         why: "builds and serves the page",
         minutes: 4,
-        options: &["--locked", "--no-default-features"],
+        options: &["--locked", "--no-default-features", "--features=rustls"],
     }
 }
 

@@ -168,7 +168,7 @@ impl Copies {
         (topic, number): (usize, u32),
         broker: u32,
     ) -> Option<Option<usize>> {
-        let planned = Some(&model.load.planned_directories).filter(|_| self.task == Task::Plan)?;
+        let planned = (self.task == Task::Plan).then_some(&model.load.planned_directories)?;
         let (_, path) = planned
             .get(&(model.topics[topic].name.clone(), number))?
             .iter()

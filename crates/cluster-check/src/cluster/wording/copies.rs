@@ -145,7 +145,7 @@ impl CheckedCopies {
         let (copies, finishes) = (&self.copies, self.copies.finishes());
         let (least, most) = match copies.catch_up() {
             CatchUp::Within { least, most } => {
-                (Some(least), Some(most).filter(|_| finishes == Some(true)))
+                (Some(least), (finishes == Some(true)).then_some(most))
             }
             CatchUp::AtLeast(least, _) => (Some(least), None),
             CatchUp::Never(_) => (None, None),

@@ -59,7 +59,7 @@ impl Steady for Producer {
 impl Cluster {
     /// For how long a buffer that fills or drains does so at its present rates.
     fn time_of_steady_change(&self, partition: PartitionId, buffer: &SendBuffer) -> Option<Millis> {
-        let traffic = Some(self.traffic()).filter(|_| self.config().capacity.is_long_run)?;
+        let traffic = self.config().capacity.is_long_run.then_some(self.traffic())?;
         let source = traffic
             .running_sources()
             .find(|source| source.partitions().any(|id| id == partition))?;
