@@ -19,7 +19,10 @@ const DEPENDENCIES = [
   "mdast-util-gfm-strikethrough", "mdast-util-gfm-table", "mdast-util-to-markdown", "picscrub", "smol-toml", "xss", "yaml",
 ] as const;
 
-const dependencies = Object.fromEntries(DEPENDENCIES.map((name) => [name, `^${tools.devDependencies[name]}`]));
+/** The removal of private comments relies on the parser's offsets, which a minor release can change. */
+const rangePrefix = (name: string) => (name.startsWith("markdown-it") ? "" : "^");
+
+const dependencies = Object.fromEntries(DEPENDENCIES.map((name) => [name, rangePrefix(name) + tools.devDependencies[name]]));
 
 /** A native module that only `highwater markdown` needs. */
 const optionalDependencies = { "@resvg/resvg-js": `^${tools.devDependencies["@resvg/resvg-js"]}` };

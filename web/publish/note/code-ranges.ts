@@ -89,10 +89,9 @@ export class CodeRanges {
     const visit = (tokens: Token[], base: number) => {
       for (const token of tokens) {
         const index = base + (inlineOffsets.get(token) ?? 0);
-        // The text after `![` or `^[` is parsed separately.
+        // The offsets within `![` or `^[` count from there.
         if (token.type === "image") visit(token.children ?? [], index + 2);
-        // A footnote within a footnote has the same id, so the tokens are taken only once.
-        if (token.type === "footnote_ref") visit(this.env.footnotes?.list?.[Number(token.meta?.id)]?.tokens?.splice(0) ?? [], index + 2);
+        if (token.type === "footnote_ref") visit(this.env.footnotes?.list?.[Number(token.meta?.id)]?.tokens ?? [], index + 2);
         if (token.type !== "code_inline") continue;
         const closingRun = new RegExp(`(?<!\`)${token.markup}(?!\`)`, "g");
         closingRun.lastIndex = index + 1;

@@ -57,20 +57,28 @@ function bareAddresses({ linkify }: Parser): void {
   };
 }
 
-/** Where each inline token is in its paragraph. markdown-it records lines only for blocks. */
+/** Where each inline token is in its paragraph, or in the text of its image or footnote. markdown-it records lines only for blocks. */
 export const inlineOffsets = new WeakMap<object, number>();
 
 function recordOffsets({ inline }: Parser): void {
+  // The text of an image or a footnote is parsed in place, into its own list of tokens.
+  const starts = new WeakMap<object, number>();
+  const tokenize = inline.tokenize.bind(inline);
+  inline.tokenize = (state) => {
+    if (!starts.has(state.tokens)) starts.set(state.tokens, state.pos);
+    tokenize(state);
+  };
+  const offsetOf = ({ pos, tokens }: StateInline) => pos - (starts.get(tokens) ?? 0);
   inline.State = class extends inline.State {
     override push(...parts: Parameters<StateInline["push"]>) {
       const token = super.push(...parts);
-      inlineOffsets.set(token, this.pos);
+      inlineOffsets.set(token, offsetOf(this));
       return token;
     }
 
     override pushPending() {
       const token = super.pushPending();
-      inlineOffsets.set(token, this.pos);
+      inlineOffsets.set(token, offsetOf(this));
       return token;
     }
   };

@@ -139,6 +139,7 @@ test("text that may or may not be a comment is an error with its line", () => {
     ["Press ` then %%secret%% and use `acks=all`.", "1 commentInInlineCode"],
     ["a\nIt`s a typo <!-- secret -->\nand it`s another.", "2 commentInInlineCode"],
     ["키(`) %%secret%% (`값`)", "1 commentInInlineCode"],
+    ["a\nb ![it`s %%secret%% and it`s](a.png)\nc^[it`s %%secret%% and it`s]", "2 commentInInlineCode", "3 commentInInlineCode"],
     ["a\n\n\t%%secret%%\n\n## b\n    c\n    <!-- secret -->\n\n1. d\n\n\t\t%%secret%%", "3 commentInIndentedCode", "7 commentInIndentedCode", "11 commentInIndentedCode"],
     ["a\n\n```sh\nls\n\n%%secret%%", "3 commentInUnclosedFence"],
     ["```sh\nls\n\n<!-- secret -->\n\n```sh\nls\n```", "1 commentInUnclosedFence"],
@@ -157,6 +158,7 @@ test("text that may or may not be a comment is an error with its line", () => {
 const LONE_BACKTICKS = [
   "> [!note] The ` key\n> X", "> > [!tip]- `\n> > X", "> [!a`] X", '[a](https://example.org "`") X', "[a](https://example.org/`) X", '![a](a.png "`") X',
   "<https://example.org/`> X", '<b title="`">a</b> X', "[[a`b]] X", "![[a.png|`]] X", "\\(a_`\\) X", "a[^`] b\n\n[^`]: X", "a^[b^[c]] [[`]] X",
+  "Some text before it ![an image with X](a.png)", "Some text before it^[a footnote^[within another: X]]",
   '# [a](b "`") X', '[a](b "`") X\n===', '- a\n\t- [a](b "`")\n\tX', '|a|b|\n|-|-|\n|`|\\| [a](b "`") X|', '![[a](b "`") X](a.png)', 'a^[[a](b "`") X]',
   "%% ` %% X", "a <!-- ` --> X", "%%\n\n` %%\nX", "|a|b|\n|-|-|\n|%%`|%%|X|", "\\` X",
 ];
