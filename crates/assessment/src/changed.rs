@@ -19,7 +19,7 @@ use highwater_scenario::{Difference, ScriptEnd, Settings, Timeline, differences}
 use crate::comparison::Comparison;
 use crate::document::{Answer, Block};
 use crate::moment::Moment;
-pub use settings::differing_settings;
+pub use settings::{Played, differing_settings, long_differences, short_differences};
 
 /// The most details that are listed.
 const DETAILS_MAX: usize = 5;
@@ -56,7 +56,7 @@ impl Change {
     /// Which settings differ, with every gain and cost.
     #[must_use]
     pub fn headline(&self, lang: Lang) -> String {
-        let settings = settings::long_settings(
+        let settings = long_differences(
             (&self.scenario_before, &self.before),
             (&self.scenario, &self.now),
             lang,

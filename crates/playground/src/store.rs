@@ -116,8 +116,8 @@ pub struct Store {
     pub cells: Cells,
     /// The stress test.
     pub stress: Stress,
-    /// The settings that the table of failures compares with, if they are not the usual ones.
-    pub pinned: Option<Settings>,
+    /// The setup that the table of failures compares with, instead of the usual settings.
+    pinned: Option<failures::Pinned>,
     /// Whether the search plays its finding when it ends.
     plays_finding: bool,
 

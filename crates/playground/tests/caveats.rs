@@ -11,8 +11,10 @@ use highwater_scenario::own_cluster::ClusterChange;
 use highwater_scenario::{Settings, Timeline};
 use highwater_storyboard::label::CellLabel;
 use highwater_trials::caveats;
-use highwater_trials::comparison::{FailureResults, FailureScenario, baseline};
+use highwater_trials::comparison::{FailureResults, baseline};
 use highwater_trials::stress::{Incidents, Request};
+
+use crate::tradeoffs::play_table;
 
 fn play(lines: &str, settings: &str) -> Timeline {
     let text = format!(
@@ -51,13 +53,7 @@ fn only_a_producer_without_idempotence_duplicates_and_reorders() {
 fn the_table_names_a_producer_and_brokers_that_its_headings_do_not() {
     let below = |change| {
         let scenarios = FailureResults::scenarios(Some(&cluster(change)));
-        let table = FailureResults::new(
-            &scenarios,
-            Settings::NONE,
-            baseline(&Settings::NONE),
-            FailureScenario::play,
-        )
-        .unwrap();
+        let table = play_table(&scenarios, Settings::NONE, baseline(&Settings::NONE)).unwrap();
         let crash = CellLabel::beside(&table.rows[0].cell, &table.rows[0].reference, En);
         (caveats::of_table(&table, En).join(" "), crash.details.join(" "))
     };

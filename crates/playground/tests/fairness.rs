@@ -11,7 +11,9 @@ use highwater_scenario::own_cluster::{ClusterChange, SiteLayout};
 use highwater_scenario::recording::FrameCause;
 use highwater_scenario::{Settings, Timeline};
 use highwater_storyboard::label::{CellLabel, Severity};
-use highwater_trials::comparison::{FailureResults, FailureScenario, baseline};
+use highwater_trials::comparison::{FailureResults, baseline};
+
+use crate::tradeoffs::play_table;
 
 fn settings(text: &str) -> Settings {
     Settings::read(&format!("kafka=4.4&{text}")).unwrap()
@@ -65,8 +67,7 @@ fn the_same_machines_fail_at_the_same_times_and_one_has_the_only_replica() {
 
 fn labels(text: &str) -> Vec<CellLabel> {
     let (scenarios, own) = (FailureResults::scenarios(None), settings(text));
-    let table =
-        FailureResults::new(&scenarios, own, baseline(&own), FailureScenario::play).unwrap();
+    let table = play_table(&scenarios, own, baseline(&own)).unwrap();
     table.rows.iter().map(|row| CellLabel::beside(&row.cell, &row.reference, En)).collect()
 }
 

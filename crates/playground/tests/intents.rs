@@ -55,14 +55,19 @@ fn heading(store: &Store, which: Which) -> String {
     store.heading(which).pop().unwrap().lead
 }
 
-/// The name of the offered failure or step, once the worker has played the table.
-fn offer(store: &mut Store) -> String {
+/// Plays the runs that the page gives to its worker.
+pub(crate) fn fill_cells(store: &mut Store) {
     while let requests = store.next_runs()
         && !requests.is_empty()
     {
         let response = requests.iter().map(|request| request.assess()).collect();
         store.cells.receive(requests, response);
     }
+}
+
+/// The name of the offered failure or step, once the worker has played the table.
+fn offer(store: &mut Store) -> String {
+    fill_cells(store);
     match store.offer() {
         Offer::Step(step) => format!("{step:?}"),
         Offer::Failure(failure) => failure.name.to_owned(),

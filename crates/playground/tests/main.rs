@@ -18,6 +18,7 @@ mod model;
 mod moments;
 mod own_cluster;
 mod packets;
+mod pin;
 mod prevention;
 mod result;
 mod scripts;

@@ -15,9 +15,11 @@ use highwater_scenario::{Settings, Timeline, library};
 use highwater_storyboard::label::CellLabel;
 use highwater_storyboard::result::RunResult;
 use highwater_trials::caveats;
-use highwater_trials::comparison::{FailureResult, FailureResults, FailureScenario};
+use highwater_trials::comparison::{FailureResult, FailureResults};
 use highwater_trials::stress;
 use highwater_trials::stress::{Incidents, Mix};
+
+use crate::tradeoffs::play_table;
 
 fn cluster(kafka: &str) -> Scenario {
     let text = format!(
@@ -31,9 +33,7 @@ fn cluster(kafka: &str) -> Scenario {
 fn the_table_decides_every_failure_and_calls_no_race_safe() {
     for kafka in ["3.6", "3.9", "4.1", "4.4"] {
         let scenarios = FailureResults::scenarios(Some(&cluster(kafka)));
-        let table =
-            FailureResults::new(&scenarios, Settings::NONE, Settings::NONE, FailureScenario::play)
-                .unwrap();
+        let table = play_table(&scenarios, Settings::NONE, Settings::NONE).unwrap();
         for row in &table.rows {
             let (title, label) = (row.failure.title(En), CellLabel::of(&row.cell, En));
             let result = FailureResult::of(&row.cell);

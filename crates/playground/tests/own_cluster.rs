@@ -18,6 +18,8 @@ use highwater_storyboard::label::CellLabel;
 use highwater_trials::comparison::{FailureResult, FailureResults, FailureScenario};
 use highwater_trials::stress::Incidents;
 
+use crate::tradeoffs::play_table;
+
 fn latest() -> Settings {
     Settings::of_kafka(KafkaVersion::latest())
 }
@@ -296,8 +298,7 @@ fn a_producer_that_cannot_start_is_not_called_safe() {
     let cluster = shaped(&[Change::Idempotence(Some(Idempotence::On))]).scenario;
     let (scenarios, settings) =
         (FailureResults::scenarios(Some(&cluster)), Settings::read("acks=1").unwrap());
-    let comparison =
-        FailureResults::new(&scenarios, settings, settings, FailureScenario::play).unwrap();
+    let comparison = play_table(&scenarios, settings, settings).unwrap();
     assert!(
         comparison.rows.iter().all(|row| row.cell.outcome.completion == Completion::EndedEarly)
     );
@@ -359,17 +360,13 @@ fn the_sentence_counts_lost_commits_and_runs_without_a_verdict() {
         &shaped(&[Change::Brokers(6), Change::Partitions(6)]).scenario,
     ));
     let (usual, two) = (Settings::NONE, Settings::read("rf=2").unwrap());
-    let sentence = |own, other| {
-        FailureResults::new(&scenarios, own, other, FailureScenario::play)
-            .unwrap()
-            .sentence(Lang::En)
-    };
+    let sentence = |own, other| play_table(&scenarios, own, other).unwrap().sentence(Lang::En);
     // The offsets topic shares the replicas that `two-down-disk-dies` stops.
     assert!(sentence(usual, two).contains("Offset commits are lost in 1 failure."));
     // Combined nodes that lose their disks take the quorum with them.
     let scenarios =
         FailureResults::scenarios(Some(&shaped(&[Change::Controllers(3, true)]).scenario));
-    let table = FailureResults::new(&scenarios, usual, usual, FailureScenario::play).unwrap();
+    let table = play_table(&scenarios, usual, usual).unwrap();
     let open = table
         .rows
         .iter()

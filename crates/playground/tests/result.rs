@@ -18,6 +18,8 @@ use highwater_scenario::{Settings, Timeline, library};
 use highwater_storyboard::result::{RunResult, Side, write_state};
 use highwater_trials::comparison::{FailureResults, FailureScenario};
 
+use crate::tradeoffs::play_table;
+
 /// Every step of one setting from 3 / 2 / all.
 pub(crate) const STEPS: [&str; 9] =
     ["rf=1", "rf=2", "rf=4", "rf=5", "min=1", "min=3", "unclean=on", "acks=1", "acks=0"];
@@ -237,8 +239,7 @@ fn settings_that_reject_every_write_get_no_credit_for_losing_nothing() {
     let text = said(&compare(&before, &now).unwrap());
     assert!(text.contains("no write ever succeeds") && !text.contains("nothing is lost"), "{text}");
     let failures = FailureResults::scenarios(None);
-    let table =
-        FailureResults::new(&failures, settings[1], settings[0], FailureScenario::play).unwrap();
+    let table = play_table(&failures, settings[1], settings[0]).unwrap();
     assert!(table.survival(En).contains("no write succeeds"));
 }
 
@@ -375,8 +376,7 @@ fn the_summary_says_that_minimum_3_fails_writes_on_an_ordinary_day() {
     let failures = FailureResults::scenarios(None);
     for (min, fails) in [(2, false), (3, true)] {
         let settings = Settings::read(&format!("kafka=4.4&min={min}")).unwrap();
-        let table =
-            FailureResults::new(&failures, settings, settings, FailureScenario::play).unwrap();
+        let table = play_table(&failures, settings, settings).unwrap();
         assert_eq!(table.survival(En).contains("Writes fail in 1 of the everyday"), fails);
     }
 }

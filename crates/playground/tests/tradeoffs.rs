@@ -12,7 +12,9 @@ use highwater_scenario::Settings;
 use highwater_scenario::failures::Failure;
 use highwater_scenario::{RunOutcome, Timeline};
 use highwater_storyboard::label::CellLabel;
-use highwater_trials::comparison::{FailureResult, FailureResults, FailureScenario, baseline};
+use highwater_trials::comparison::{
+    Column, FailureResult, FailureResults, FailureScenario, baseline,
+};
 
 fn failure(name: &str) -> FailureScenario {
     FailureScenario::new(Failure::named(name).unwrap(), None)
@@ -104,9 +106,19 @@ fn the_leader_crashes_with_a_record_that_no_follower_ever_gets() {
     }
 }
 
+/// The table of one cluster under two settings.
+pub(crate) fn play_table(
+    scenarios: &[FailureScenario],
+    own: Settings,
+    other: Settings,
+) -> Option<FailureResults<'_>> {
+    let own = Column::new(scenarios, own);
+    FailureResults::new(own, own.with(other), FailureScenario::play)
+}
+
 fn compare<'a>(scenarios: &'a [FailureScenario], text: &str) -> FailureResults<'a> {
     let own = settings(text);
-    FailureResults::new(scenarios, own, baseline(&own), FailureScenario::play).unwrap()
+    play_table(scenarios, own, baseline(&own)).unwrap()
 }
 
 #[test]
@@ -137,12 +149,7 @@ fn a_failure_that_does_not_apply_is_neither_survived_nor_a_gain() {
 
     // Against a minimum of 3, which stops writes for the whole maintenance.
     let scenarios = [failure("playground"), failure("long-maintenance")];
-    let comparison = FailureResults::new(
-        &scenarios,
-        settings("rf=1&min=1"),
-        settings("min=3"),
-        FailureScenario::play,
-    );
+    let comparison = play_table(&scenarios, settings("rf=1&min=1"), settings("min=3"));
     assert!(!comparison.unwrap().sentence(Lang::En).contains("outage"));
 }
 

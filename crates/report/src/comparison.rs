@@ -9,7 +9,9 @@ use highwater_scenario::RunOutcome;
 use highwater_scenario::Settings;
 use highwater_scenario::failures::{Failure, FailureClass};
 use highwater_scenario::sweep::Position;
-use highwater_trials::comparison::{FailureResult, FailureResults, FailureScenario, baseline};
+use highwater_trials::comparison::{
+    Column, FailureResult, FailureResults, FailureScenario, baseline,
+};
 use highwater_trials::grid::slider_position;
 use serde::Serialize;
 
@@ -90,7 +92,8 @@ pub fn compare<'a>(
         *done += 1;
         failure.play(settings)
     };
-    FailureResults::new(scenarios, *settings, reference, play)
+    let own = Column::new(scenarios, *settings);
+    FailureResults::new(own, own.with(reference), play)
         .ok_or_else(|| format!("no cluster can be started with `{}`", settings.write()))
 }
 

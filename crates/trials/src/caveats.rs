@@ -12,7 +12,7 @@ use highwater_scenario::RunOutcome;
 use highwater_scenario::outcome::user_partitions;
 use highwater_scenario::own_cluster::ProducerSetup;
 use highwater_scenario::sweep::Position;
-use highwater_scenario::{Settings, Timeline};
+use highwater_scenario::Timeline;
 use highwater_storyboard::label::short_duration;
 
 use crate::comparison::{FailureResults, Row};
@@ -67,8 +67,12 @@ pub fn of_table(comparison: &FailureResults<'_>, lang: Lang) -> Vec<String> {
         idempotence.map(|it| format!("enable.idempotence={}", it == Idempotence::On)),
     ];
     let producer: Vec<String> = producer.into_iter().flatten().collect();
-    let brokers = |settings: Settings| settings.config(scenario).brokers.len();
-    let (own, other) = (brokers(comparison.settings), brokers(comparison.reference));
+    // The titles of the columns name the producers and the brokers of two clusters.
+    let is_one_cluster = comparison.own.has_cluster_of(comparison.reference);
+    let has_one_producer =
+        ProducerSetup::of(scenario) == ProducerSetup::of(&comparison.reference.healthy().scenario);
+    let [own, other] = [comparison.own, comparison.reference]
+        .map(|column| column.settings.config(scenario).brokers.len());
     let fewer_wait_less = comparison.rows.iter().map(Row::comparison).any(|row| {
         [row.gains(), row.costs()].iter().any(|measures| {
             measures.contains(&Measure::Storage) && measures.contains(&Measure::WithoutWrites)
@@ -81,8 +85,9 @@ pub fn of_table(comparison: &FailureResults<'_>, lang: Lang) -> Vec<String> {
         cells()
             .any(|cell| cell.outcome.ends_without_leader && cell.outcome.metadata.is_none())
             .then(|| words::offline_legend(lang)),
-        (!producer.is_empty()).then(|| words::own_producer(lang, producer.join(", "))),
-        (own < other).then(|| words::added_brokers(lang, other)),
+        (has_one_producer && !producer.is_empty())
+            .then(|| words::own_producer(lang, producer.join(", "))),
+        (is_one_cluster && own < other).then(|| words::added_brokers(lang, other)),
     ];
     sentences.into_iter().flatten().collect()
 }

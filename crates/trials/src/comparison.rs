@@ -1,4 +1,4 @@
-//! Every failure under two settings, side by side.
+//! Every failure in two setups, side by side.
 
 mod sentence;
 
@@ -6,6 +6,7 @@ use std::collections::BTreeSet;
 use std::rc::Rc;
 
 use highwater_assessment::assessment::{Assessment, Harm};
+use highwater_assessment::changed::short_differences;
 use highwater_assessment::comparison::Comparison;
 use highwater_messages::{Lang, tradeoffs};
 use highwater_protocol::control::UncleanElection;
@@ -14,6 +15,7 @@ use highwater_protocol::sorting::InsertAll;
 use highwater_scenario::Settings;
 use highwater_scenario::failures::{Failure, FailureClass};
 use highwater_scenario::model::Scenario;
+use highwater_scenario::own_cluster::Load;
 use serde::Serialize;
 
 /// A failure on a particular cluster.
@@ -59,6 +61,13 @@ impl FailureScenario {
             }
             _ => lang.pick(self.title.korean(), self.title.english()).to_owned(),
         }
+    }
+
+    /// The title of a row that has this failure on two clusters, whose numbers of zones can differ.
+    #[must_use]
+    pub fn title_beside(&self, other: &FailureScenario, lang: Lang) -> String {
+        let title = self.title(lang);
+        if title == other.title(lang) { title } else { tradeoffs::any_zone_lost(lang) }
     }
 
     /// These settings without those that the scenario has anyway, so that equal runs have equal settings.
@@ -137,49 +146,112 @@ impl FailureResult {
     }
 }
 
-/// One failure under both settings.
+/// One column of the table: the failures on a cluster, and the settings under which they are played.
+#[derive(Clone, Copy, Debug)]
+pub struct Column<'a> {
+    /// The healthy run, and then the failures.
+    pub failures: &'a [FailureScenario],
+    pub settings: Settings,
+}
+
+impl<'a> Column<'a> {
+    #[must_use]
+    pub fn new(failures: &'a [FailureScenario], settings: Settings) -> Column<'a> {
+        Column { failures, settings }
+    }
+
+    /// The same cluster under other settings.
+    #[must_use]
+    pub fn with(self, settings: Settings) -> Column<'a> {
+        Column { settings, ..self }
+    }
+
+    /// The text and the settings of the run in a row.
+    #[must_use]
+    pub fn run(self, row: usize) -> Option<(&'a str, Settings)> {
+        self.failures.get(row).map(|failure| (&*failure.text, failure.settings(&self.settings)))
+    }
+
+    /// Whether both columns have the same runs.
+    #[must_use]
+    pub fn plays_like(self, other: Column<'_>) -> bool {
+        self.has_cluster_of(other) && self.healthy().plays_alike(&self.settings, &other.settings)
+    }
+
+    /// What this column has and the other one does not, as a heading.
+    #[must_use]
+    pub fn title(self, other: Column<'_>, lang: Lang) -> String {
+        let [own, other] = [self, other].map(Column::played);
+        short_differences((other.0, &other.1), (own.0, &own.1), lang)
+    }
+
+    /// Whether both columns write the same records, so that their amounts can be compared.
+    #[must_use]
+    pub fn has_workload_of(self, other: Column<'_>) -> bool {
+        let [own, theirs] = [self, other].map(|column| &*column.healthy().scenario);
+        let write_rate = |scenario| Load::of(scenario).map(|load| load.write_rate);
+        self.has_cluster_of(other)
+            || own.has_comparable_cluster(theirs) && write_rate(own) == write_rate(theirs)
+    }
+
+    pub(crate) fn has_cluster_of(self, other: Column<'_>) -> bool {
+        self.healthy().text == other.healthy().text
+    }
+
+    pub(crate) fn healthy(self) -> &'a FailureScenario {
+        &self.failures[0]
+    }
+
+    /// The healthy scenario, and the settings with the `acks` that are in force.
+    fn played(self) -> (&'a Scenario, Settings) {
+        let settings = self.healthy().with_acks(self.settings);
+        (&self.healthy().scenario, settings.with_acks(settings.acks().or(Some(Acks::All))))
+    }
+}
+
+/// One failure in both columns.
 #[derive(Clone, Copy, Debug)]
 pub struct Row<'a> {
-    /// The failure.
+    /// The failure on the cluster in question.
     pub failure: &'a FailureScenario,
-    /// Its result under the settings in question.
+    /// Its result in the column in question.
     pub cell: Assessment,
-    /// Its result under those that they are compared with.
+    /// Its result in the other column.
     pub reference: Assessment,
 }
 
-/// The healthy run and every compared failure under two settings.
+/// The healthy run and every compared failure in two columns.
 #[derive(Clone, Debug)]
 pub struct FailureResults<'a> {
-    pub(crate) settings: Settings,
-    pub(crate) reference: Settings,
+    pub(crate) own: Column<'a>,
+    pub(crate) reference: Column<'a>,
     pub(crate) healthy: Row<'a>,
     /// In the order of [`Failure::COMPARED`].
     pub rows: Vec<Row<'a>>,
 }
 
 impl<'a> FailureResults<'a> {
-    /// The scenarios that a comparison needs: the healthy run, then [`Failure::COMPARED`].
+    /// The scenarios that a column needs: the healthy run, then [`Failure::COMPARED`].
     #[must_use]
     pub fn scenarios(cluster: Option<&Scenario>) -> Vec<FailureScenario> {
         let failures = [&Failure::NONE].into_iter().chain(Failure::COMPARED);
         failures.map(|failure| FailureScenario::new(*failure, cluster)).collect()
     }
 
-    /// Compares the runs of [`FailureResults::scenarios`]; `None` while `result` lacks one.
+    /// Compares two columns with the same failures; `None` while `result` lacks a run.
     pub fn new(
-        scenarios: &'a [FailureScenario],
-        settings: Settings,
-        reference: Settings,
+        own: Column<'a>,
+        reference: Column<'a>,
         result: impl Fn(&FailureScenario, &Settings) -> Option<Assessment>,
     ) -> Option<FailureResults<'a>> {
-        let mut rows = scenarios.iter().map(|failure| {
-            let cell = result(failure, &settings)?;
-            let reference = if reference == settings { cell } else { result(failure, &reference)? };
+        let is_same = own.has_cluster_of(reference) && own.settings == reference.settings;
+        let mut rows = own.failures.iter().zip(reference.failures).map(|(failure, other)| {
+            let cell = result(failure, &own.settings)?;
+            let reference = if is_same { cell } else { result(other, &reference.settings)? };
             Some(Row { failure, cell, reference })
         });
         let healthy = rows.next()??;
-        Some(FailureResults { settings, reference, healthy, rows: rows.collect::<Option<_>>()? })
+        Some(FailureResults { own, reference, healthy, rows: rows.collect::<Option<_>>()? })
     }
 
     /// A failure that tells the two settings apart better than the one that is shown.

@@ -44,9 +44,9 @@ test("both columns can be watched, and watching the reference keeps the user's s
   await click(page, "reference-crash-before-copy");
   await reader.toEnd(page);
   assert.deepEqual([await text(page, "score-lost"), await text(page, "score-latency")], ["0", "45 ms"]);
-  assert.equal(await text(page, "reference"), "3 / 2 / 1");
+  assert.equal(await text(page, "reference"), "Pinned acks=1");
   await click(page, "reference-crash-before-copy");
-  assert.equal(await text(page, "reference"), "3 / 2 / all");
+  assert.equal(await text(page, "reference"), "Usual acks=all");
 });
 
 test("pinned settings stay while the controls move", async (t) => {

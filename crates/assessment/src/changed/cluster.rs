@@ -2,21 +2,23 @@
 
 use highwater_engine::idempotence::Idempotence;
 use highwater_messages::{Lang, capacity, menus as words};
-use highwater_scenario::model::Scenario;
 use highwater_scenario::own_cluster::ClusterShape;
 
+use super::Played;
+
 /// What a scenario's cluster has, and another one's does not.
-pub(super) fn differing(other: &Scenario, own: &Scenario, lang: Lang) -> Vec<String> {
-    if std::ptr::eq(other, own) {
+pub(super) fn differing(other: Played<'_>, own: Played<'_>, lang: Lang) -> Vec<String> {
+    if std::ptr::eq(other.0, own.0) {
         return Vec::new();
     }
-    let [other, own] = [other, own].map(|scenario| names(&ClusterShape::of(scenario), lang));
+    let [other, own] = [other, own].map(|played| names(played, lang));
     own.into_iter().filter(|name| !other.contains(name)).collect()
 }
 
 /// The number of consumers is left out, since it is a setting too.
-fn names(shape: &ClusterShape, lang: Lang) -> Vec<String> {
-    let brokers = match shape.brokers {
+fn names((scenario, settings): Played<'_>, lang: Lang) -> Vec<String> {
+    let shape = ClusterShape::of(scenario);
+    let brokers = match settings.brokers().map_or(shape.brokers, usize::from) {
         1 => words::one_broker(lang),
         count => words::brokers(lang, count),
     };
@@ -42,7 +44,16 @@ fn names(shape: &ClusterShape, lang: Lang) -> Vec<String> {
         None => words::shape_default(lang, "enable.idempotence"),
     };
     let delay = words::shape_rack_delay(lang, shape.rack_delay);
-    let mut names = vec![brokers, racks, controllers, delay, retries, idempotence];
+    let partitions = match scenario.topics().first().map_or(0, |topic| topic.partitions) {
+        1 => words::one_partition(lang),
+        count => words::partitions(lang, count),
+    };
+    let mirror = match scenario.config().mirror {
+        Some(_) => words::shape_mirror(lang),
+        None => words::shape_no_mirror(lang),
+    };
+    let mut names =
+        vec![brokers, racks, controllers, delay, partitions, mirror, retries, idempotence];
     if let Some(load) = shape.load {
         names.extend([
             capacity::size(load.size),
@@ -53,6 +64,8 @@ fn names(shape: &ClusterShape, lang: Lang) -> Vec<String> {
                 None => words::shape_many_producers(lang),
             },
         ]);
+    } else {
+        names.push(words::shape_no_load(lang));
     }
     names
 }

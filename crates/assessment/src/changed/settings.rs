@@ -12,7 +12,7 @@ use highwater_scenario::settings::Setting;
 use super::cluster;
 
 /// A scenario, and the settings under which it is played.
-pub(super) type Played<'a> = (&'a Scenario, &'a Settings);
+pub type Played<'a> = (&'a Scenario, &'a Settings);
 
 /// The settings that differ, by Kafka's names.
 #[must_use]
@@ -22,11 +22,12 @@ pub fn differing_settings(
     now: &Settings,
     lang: Lang,
 ) -> String {
-    long_settings((scenario, before), (scenario, now), lang)
+    long_differences((scenario, before), (scenario, now), lang)
 }
 
 /// The same for two runs, whose clusters can differ too.
-pub(super) fn long_settings(before: Played<'_>, now: Played<'_>, lang: Lang) -> String {
+#[must_use]
+pub fn long_differences(before: Played<'_>, now: Played<'_>, lang: Lang) -> String {
     let changed = differing(before, now, |_| false, by_kafka_name, lang);
     if changed.is_empty() {
         Label::TheseSettings.text(lang).to_owned()
@@ -38,7 +39,13 @@ pub(super) fn long_settings(before: Played<'_>, now: Played<'_>, lang: Lang) -> 
 /// The controls that have several values in a run.
 pub(super) type Mixed = Vec<(Setting, Vec<u32>)>;
 
-/// The settings that differ, in as few words as a heading has room for.
+/// What one setup has and another one does not, in as few words as a heading has room for.
+#[must_use]
+pub fn short_differences(other: Played<'_>, own: Played<'_>, lang: Lang) -> String {
+    short_settings((other, &Mixed::new()), (own, &Mixed::new()), lang)
+}
+
+/// The same for two runs, whose scripts can change settings.
 pub(super) fn short_settings(
     (other, mixed_before): (Played<'_>, &Mixed),
     (own, mixed): (Played<'_>, &Mixed),
@@ -123,7 +130,7 @@ fn differing(
     );
     let kafka = Some(now.kafka(scenario)).filter(|kafka| *kafka != before.kafka(scenario_before));
     // The names of two clusters include their numbers of brokers.
-    let names_brokers = scenario_before.brokers().len() != scenario.brokers().len();
+    let names_brokers = !std::ptr::eq(scenario_before, scenario);
     let others = now.iter().filter(|(setting, _)| !names_brokers || *setting != Setting::Brokers);
     let others = others.filter(|(setting, value)| {
         !setting.is_of_version() && (before.get(*setting) != Some(*value) || also(*setting))
@@ -132,7 +139,7 @@ fn differing(
     let kafka = kafka.map(|it| format!("Kafka {}", it.label()));
     kafka
         .into_iter()
-        .chain(cluster::differing(scenario_before, scenario, lang))
+        .chain(cluster::differing((scenario_before, &before), (scenario, &now), lang))
         .chain(others)
         .collect()
 }

@@ -63,21 +63,23 @@ impl Store {
         let (now, before) = (self.dial_settings(), self.dial_settings_before());
         let needs_now =
             self.panel.is_none() || before.is_some() || self.wants_advice || self.is_calm();
-        let mut sides = Vec::from_iter(needs_now.then_some(now));
-        sides.extend(self.panel.is_none().then(|| self.reference()));
-        sides.extend(before.filter(|before| !sides.contains(before)));
+        let own = self.own_column();
+        let columns = [
+            needs_now.then_some(own),
+            self.panel.is_none().then(|| self.reference()),
+            before.map(|settings| own.with(settings)),
+        ];
+        // The rows of the table fill from the top.
+        let rows = (0..own.failures.len())
+            .flat_map(|row| columns.iter().flatten().filter_map(move |column| column.run(row)));
         let grid = if self.panel == Some(Panel::Grid) { self.grid_runs() } else { Vec::new() };
         let of_steps = self
             .steps_outside_table()
             .filter(|_| self.wants_advice)
             .map(|(_, failure)| (&*failure.text, failure.settings(&now)));
         let mut needed = Vec::new();
-        for run @ (text, settings) in self
-            .prevention_runs()
-            .into_iter()
-            .chain(grid)
-            .chain(self.failure_runs(&sides))
-            .chain(of_steps)
+        for run @ (text, settings) in
+            self.prevention_runs().into_iter().chain(grid).chain(rows).chain(of_steps)
         {
             if self.cells.cell(text, &settings).is_none() && !needed.contains(&run) {
                 needed.push(run);

@@ -39,7 +39,7 @@ impl Store {
         })
     }
 
-    /// Whether the run before has another cluster. A figure, a step and the table of failures compare only settings.
+    /// Whether the run before has another cluster. A figure and a step compare only settings.
     #[must_use]
     pub fn compares_clusters(&self) -> bool {
         self.choices.before.as_ref().is_some_and(|before| before.cluster.is_some())
@@ -64,8 +64,10 @@ impl Store {
     #[must_use]
     pub fn alternatives(&self) -> Vec<(String, Settings)> {
         let failure = self.derived.failure.and_then(|it| self.failure_named(it));
-        let usual = failure
-            .map_or_else(|| self.choices.usual_settings(), |it| it.settings(&self.reference()));
+        let usual = failure.map_or_else(
+            || self.choices.usual_settings(),
+            |it| it.settings(&self.reference().settings),
+        );
         let previous = self.runs.before().filter(|_| !self.compares_clusters());
         alternatives(&self.runs.now, usual, previous.map(user_settings), self.lang)
     }

@@ -169,7 +169,8 @@ impl Store {
         self.visits.retain_comparable_with(&self.choices);
         // With sizes, making two runs equally long adds a wait.
         self.choices.follow(self.runs.now());
-        let texts = self.derived.failures.iter().map(|failure| &failure.text);
+        let pinned = self.pinned.iter().flat_map(|pinned| pinned.failures.iter());
+        let texts = self.derived.failures.iter().chain(pinned).map(|failure| &failure.text);
         self.cells.keep_only(texts.chain([&self.derived.grid.text]).cloned());
         self.run += 1;
         (self.invalid_text, self.inquiry.is_old, self.wants_advice) = (None, true, false);

@@ -108,7 +108,7 @@ impl Store {
             Intent::CompareWith(settings) => self.show_beside(settings),
             Intent::CloseBefore => self.close_before(),
             Intent::TakeStep(step) => self.take_step(step),
-            Intent::TogglePin => self.pinned = self.pinned.xor(Some(self.dial_settings())),
+            Intent::TogglePin => self.toggle_pin(),
             Intent::Stress(change) => self.stress.change(change),
             Intent::Incident(number, at) => self.open_incident(number, at),
             Intent::Watch(settings) => self.watch(settings),

@@ -140,11 +140,11 @@ impl Store {
         self.show(&link, None);
     }
 
-    /// Shows a failure or an incident. The failures stay on the cluster that they are on.
-    pub(super) fn show_on_same_cluster(&mut self, link: &Link) {
+    /// Shows a failure or an incident. The other failures are then played on `cluster`.
+    pub(super) fn show_on_cluster(&mut self, link: &Link, cluster: Option<Rc<Scenario>>) {
         self.leave_run();
         let mut opened = open(link, None);
-        opened.choices.cluster = self.choices.cluster.clone();
+        opened.choices.cluster = cluster;
         self.start(opened, link);
     }
 

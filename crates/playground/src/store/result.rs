@@ -91,7 +91,8 @@ impl Store {
     /// Where the present settings lose records, in the table and in the steps, once every run is known.
     fn survival(&self) -> Option<String> {
         let settings = self.dial_settings();
-        let mut sentences = vec![self.comparison(settings)?.survival_and_losses(self.lang)];
+        let mut sentences =
+            vec![self.comparison(self.own_column())?.survival_and_losses(self.lang)];
         for (step, failure) in self.steps_outside_table() {
             if self.failure_cell(failure, &settings)?.harms_records() {
                 sentences.push(moments::step_loses(self.lang, step.number()));

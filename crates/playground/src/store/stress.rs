@@ -133,12 +133,13 @@ impl Store {
         let title = Some(words::incident(self.lang, number).into());
         let scenario = scenario.with_texts(Text { ko: title.clone(), en: title }, Text::default());
         let settings = at.apply(&scenario, &base_settings(&self.dial_settings()));
-        self.show_on_same_cluster(&Link {
+        let link = Link {
             slug: OWN_TEXT.to_owned(),
             text: Some(scenario.to_string().into()),
             settings: settings.with_shortest_kafka(&scenario),
             ..Link::default()
-        });
+        };
+        self.show_on_cluster(&link, self.choices.cluster.clone());
         self.play_from_first_fault();
     }
 }

@@ -1,7 +1,7 @@
 //! What settings survive, gain and cost over all failures.
 
 use highwater_assessment::assessment::{Details, Measure};
-use highwater_assessment::changed::differing_settings;
+use highwater_assessment::changed::long_differences;
 use highwater_assessment::comparison::Comparison;
 use highwater_messages::metadata;
 use highwater_messages::{Lang, assessment, capacity, result, step, tradeoffs as words};
@@ -70,15 +70,17 @@ impl FailureResults<'_> {
         }
     }
 
-    /// A line for the gain and one for the cost, or one that says that there is neither. Equal settings have no lines.
+    /// A line for the gain and one for the cost, or one that says that there is neither. Equal columns have no lines.
     #[must_use]
     pub fn gain_and_cost(&self, lang: Lang) -> Vec<String> {
-        let failure = self.healthy.failure;
-        if failure.plays_alike(&self.settings, &self.reference) {
+        if self.own.plays_like(self.reference) {
             return Vec::new();
         }
-        let [before, now] = [self.reference, self.settings].map(|it| failure.with_acks(it));
-        let settings = differing_settings(&failure.scenario, &before, &now, lang);
+        if !self.own.has_workload_of(self.reference) {
+            return vec![words::other_workload(lang)];
+        }
+        let [before, now] = [self.reference, self.own].map(super::Column::played);
+        let settings = long_differences((before.0, &before.1), (now.0, &now.1), lang);
         let (healthy, rows) =
             (self.healthy.comparison(), Vec::from_iter(self.rows.iter().map(Row::comparison)));
         let [gains, costs] = [Comparison::gains, Comparison::drawbacks]

@@ -1,14 +1,10 @@
-//! Every failure under the user's settings, beside the usual or the pinned ones.
+//! Every failure in the user's setup, beside the usual settings or the pinned setup.
 
 use highwater_assessment::assessment::Assessment;
 use highwater_engine::mirror::Site;
 use highwater_messages::mirror;
 use highwater_messages::playground::Text;
-use highwater_messages::{Lang, tradeoffs as words};
-use highwater_protocol::KafkaVersion;
-use highwater_protocol::control::UncleanElection;
-use highwater_protocol::produce::Acks;
-use highwater_scenario::Settings;
+use highwater_messages::tradeoffs as words;
 use highwater_storyboard::label::{CellLabel, class_title};
 use highwater_trials::caveats;
 use highwater_trials::comparison::{FailureResults, FailureScenario};
@@ -24,14 +20,15 @@ pub(crate) fn FailureTable(ui: &Ui) -> Html {
     if store.cells.has_failed {
         return html! { <p role="status" data-testid="no-grid">{ Text::GridFailed.text(lang) }</p> };
     }
-    let (own, reference) = (store.dial_settings(), store.reference());
+    let (own, reference) = (store.own_column(), store.reference());
     let comparison = store.comparison(reference);
-    let reference_name = short_name(&reference, &own, lang);
-    let (healthy, failures) = (&store.compared_failures()[0], &store.compared_failures()[1..]);
-    let has_reference = !healthy.plays_alike(&own, &reference);
-    let row = |failure: &FailureScenario| {
-        let (name, title) = (failure.name, failure.title(lang));
-        let [cell, other] = [own, reference].map(|it| store.failure_cell(failure, &it));
+    let reference_name = if store.is_pinned() { words::pinned(lang) } else { words::usual(lang) };
+    let failures = Vec::from_iter(own.failures.iter().zip(reference.failures).skip(1));
+    let has_reference = !own.plays_like(reference);
+    let row = |&(failure, theirs): &(&FailureScenario, &FailureScenario)| {
+        let (name, title) = (failure.name, failure.title_beside(theirs, lang));
+        let cell = store.failure_cell(failure, &own.settings);
+        let other = store.failure_cell(theirs, &reference.settings);
         let label = |cell: Option<Assessment>, other: Option<Assessment>| {
             Some(CellLabel::beside(&cell?, &other?, lang))
         };
@@ -63,7 +60,7 @@ pub(crate) fn FailureTable(ui: &Ui) -> Html {
     let (scenario, state) = (store.scenario(), store.timeline().last());
     let is_plain = state.partitions().count() == 1 && state.voters().is_empty();
     let is_other_cluster = !scenario.is_own_cluster() && !is_plain;
-    let pin = if store.pinned.is_some() { words::unpin(lang) } else { words::pin(lang) };
+    let pin = if store.is_pinned() { words::unpin(lang) } else { words::pin(lang) };
     html! {
         <section class="grid failures" data-testid="failure-table" aria-busy={comparison.is_none().to_string()}>
             <div class="advice">
@@ -78,14 +75,17 @@ pub(crate) fn FailureTable(ui: &Ui) -> Html {
             <table>
                 <thead><tr>
                     <th scope="col">{ ui.button("pin", &pin, Intent::TogglePin) }</th>
-                    <th scope="col">{ words::yours(lang) }</th>
+                    <th scope="col" data-testid="own-column">
+                        { words::yours(lang) }
+                        if has_reference { { " " }<small>{ own.title(reference, lang) }</small> }
+                    </th>
                     if has_reference {
-                        <th scope="col" data-testid="reference" title="replication.factor / min.insync.replicas / acks">{ &reference_name }</th>
+                        <th scope="col" data-testid="reference">{ &reference_name }{ " " }<small>{ reference.title(own, lang) }</small></th>
                     }
                 </tr></thead>
-                for class in failures.chunk_by(|a, b| a.class == b.class) {
+                for class in failures.chunk_by(|a, b| a.0.class == b.0.class) {
                     <tbody>
-                        <tr><th scope="rowgroup" colspan={if has_reference { "3" } else { "2" }}>{ class_title(class[0].class, lang) }</th></tr>
+                        <tr><th scope="rowgroup" colspan={if has_reference { "3" } else { "2" }}>{ class_title(class[0].0.class, lang) }</th></tr>
                         <>{ for class.iter().map(row) }</>
                     </tbody>
                 }
@@ -114,7 +114,7 @@ fn survival(ui: &Ui, comparison: &FailureResults<'_>) -> String {
 #[component]
 pub(crate) fn Summary(ui: &Ui) -> Html {
     let store = ui.store();
-    let survival = store.comparison(store.dial_settings()).map(|it| survival(ui, &it));
+    let survival = store.comparison(store.own_column()).map(|it| survival(ui, &it));
     let intent = if store.has_drawer() { Intent::CloseDrawer } else { Intent::Show(None) };
     html! {
         <button type="button" class="summary tile" data-testid="summary" aria-controls="drawer"
@@ -122,22 +122,4 @@ pub(crate) fn Summary(ui: &Ui) -> Html {
             <b>{ words::tab_failures(ui.lang) }</b>{ " " }<span>{ survival.unwrap_or_default() }</span>
         </button>
     }
-}
-
-/// `3 / 2 / all`, with unclean election if it is on, and with the release if `other` has another.
-fn short_name(settings: &Settings, other: &Settings, lang: Lang) -> String {
-    let parts = [
-        settings.replication_factor().map(|count| count.to_string()),
-        settings.min_insync_replicas().map(|count| count.to_string()),
-        Some(settings.acks().unwrap_or(Acks::All).name().to_owned()),
-        (settings.unclean() == Some(UncleanElection::Enabled)).then(|| words::unclean(lang)),
-        settings.client().filter(|it| Some(*it) != other.client()).map(|it| it.name().to_owned()),
-        settings
-            .chosen_kafka()
-            .ok()
-            .flatten()
-            .filter(|_| settings.of_version() != other.of_version())
-            .map(KafkaVersion::label),
-    ];
-    parts.into_iter().flatten().collect::<Vec<_>>().join(" / ")
 }
