@@ -10,6 +10,7 @@ mod records;
 use std::cmp::Reverse;
 
 use highwater_engine::capacity::Amount;
+use highwater_engine::verdict::Verdict;
 use highwater_engine::{Category, Cluster, Event, EventId, Fact, PartitionId, Weight};
 use highwater_messages::Locale;
 use highwater_messages::step::Clause;
@@ -183,6 +184,12 @@ pub fn events_between(timeline: &Timeline, from: usize, to: usize) -> Vec<&Event
 /// One event of a run, and its explanation.
 #[must_use]
 pub fn sentence(timeline: &Timeline, event: &Event, lang: Lang) -> Sentence {
+    let whole = loss_of_traffic(timeline, event).and_then(|group| verdict(timeline, &group, lang));
+    whole.unwrap_or_else(|| own_sentence(timeline, event, lang))
+}
+
+/// The same for this event alone.
+pub(crate) fn own_sentence(timeline: &Timeline, event: &Event, lang: Lang) -> Sentence {
     let position = timeline.position_of(event.id).unwrap_or(timeline.len());
     let state = timeline.state_at(position);
     let (reason, removed_by) =
@@ -230,4 +237,24 @@ fn opening(cluster: &Cluster, lang: Lang) -> Option<String> {
     let existing = topic.assignments.partition_point(|replicas| !replicas.is_empty());
     let unclean = config.unclean(topic) == UncleanElection::Enabled;
     Some(locale.opening(&topic.assignments[..existing], topic.min_insync_replicas, unclean))
+}
+
+/// One of [`Cluster::verdict_groups`] in a sentence.
+#[must_use]
+pub fn verdict(timeline: &Timeline, group: &[&(EventId, Verdict)], lang: Lang) -> Option<Sentence> {
+    let state = timeline.state_at(timeline.position_of(group.last()?.0)?);
+    Some(tell::group_sentence(&state, group, &|id| tell::removed_by(timeline.event(id)?), lang))
+}
+
+/// The loss of traffic that an event is a part of, as far as it is found in the event's step. Each batch has an event.
+fn loss_of_traffic<'a>(
+    timeline: &'a Timeline,
+    event: &Event,
+) -> Option<Vec<&'a (EventId, Verdict)>> {
+    let Fact::Broken(Verdict::AckedRecordLost(loss)) = &event.fact else { return None };
+    let end = Some(timeline.last()).filter(|end| end.ledger().batch(loss.batch).is_traffic())?;
+    let step = timeline.events_at(timeline.position_of(event.id)?);
+    let ids = step.first()?.id..=step.last()?.id;
+    let mut groups = end.verdict_groups(&|id, _| ids.contains(&id)).into_iter();
+    groups.find(|group| group.iter().any(|(id, _)| *id == event.id))
 }

@@ -2,12 +2,13 @@
 
 use highwater_engine::pair::{MirrorLimit, SlowMirror};
 use highwater_engine::table::SmallSet;
-use highwater_engine::{Event, Fact};
+use highwater_engine::verdict::{LostBy, Verdict};
+use highwater_engine::{Category, Event, Fact};
 use highwater_messages::{Lang, Locale, capacity, caption, mirror, releases as words};
 use highwater_protocol::client_library::ClientLibrary;
 use highwater_protocol::control::UncleanElection;
 use highwater_protocol::produce::Acks;
-use highwater_protocol::{ErrorCode, KafkaVersion};
+use highwater_protocol::{BrokerSet, ErrorCode, KafkaVersion};
 use highwater_scenario::model::Scenario;
 use highwater_scenario::{RunOutcome, Settings, Timeline};
 
@@ -173,4 +174,22 @@ fn is_obstacle(run: &Timeline, event: &Event) -> bool {
         Fact::RegistrationRefused { .. } => run.last().kafka().uses_zookeeper(),
         _ => false,
     }
+}
+
+/// Why the new leader was behind the writes before the fault in which the run first lost records.
+#[must_use]
+pub fn lag_before_loss(run: &Timeline, lang: Lang) -> Option<String> {
+    let (found, loss) = run.last().verdicts().iter().find_map(|(id, verdict)| match verdict {
+        Verdict::AckedRecordLost(loss) if loss.acks != Acks::All => Some((*id, loss)),
+        _ => None,
+    })?;
+    let LostBy::NeverHad(follower) = loss.by else { return None };
+    let fault = run.events().rfind(|it| it.id < found && it.fact.category() == Category::Fault)?;
+    let state = run.state_at(run.position_of(fault.id)?.checked_sub(1)?);
+    let copy = state.catch_ups().into_iter().find(|copy| {
+        (copy.partition, copy.follower) == (loss.partition, follower) && copy.rate < copy.write_rate
+    })?;
+    let locale = &Locale::of(lang, &state);
+    let lag = capacity::was_behind(lang, locale.broker_names(BrokerSet::of(follower)));
+    Some(format!("{lag} {}", capacity::bottleneck(locale, &copy)))
 }

@@ -8,6 +8,7 @@ mod consumers;
 mod contrasts;
 mod delays;
 mod faults_under_load;
+mod lagging_followers;
 mod load;
 mod load_properties;
 mod long_runs;

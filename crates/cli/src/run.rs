@@ -3,10 +3,10 @@
 use std::fmt::Write;
 
 use highwater_assessment::comparison::Example;
-use highwater_assessment::notices;
+use highwater_assessment::{narration, notices};
 use highwater_engine::Cluster;
 use highwater_messages::assessment::example_command;
-use highwater_messages::{Label, Lang, caption, cli, decisions, tell};
+use highwater_messages::{Label, Lang, caption, cli, decisions};
 use highwater_protocol::KafkaVersion;
 use highwater_scenario::{Fit, Held, ScriptEnd, Timeline};
 use highwater_storyboard::{Remark, Storyboard};
@@ -127,13 +127,11 @@ fn cause_of_difference(compared: &Storyboard, lang: Lang) -> Option<String> {
 
 /// The verdicts that break a promise, as sentences.
 fn verdicts(timeline: &Timeline, lang: Lang) -> Vec<String> {
-    let removed_by = |id| tell::removed_by(timeline.event(id)?);
     let groups = timeline.last().verdict_groups(&|_, verdict| verdict.breaks_a_promise());
     groups
         .iter()
         .filter_map(|group| {
-            let state = timeline.state_at(timeline.position_of(group.last()?.0)?);
-            let sentence = tell::group_sentence(&state, group, &removed_by, lang);
+            let sentence = narration::verdict(timeline, group, lang)?;
             Some(format!("{} {}", sentence.what, sentence.why).trim_end().to_owned())
         })
         .collect()

@@ -1,5 +1,6 @@
 //! Clauses about one step of a story, and the sentence that joins them.
 
+use highwater_engine::capacity::Amount;
 use highwater_engine::event::ElectedFrom;
 use highwater_engine::host::HostAction;
 use highwater_engine::ledger::ProduceOutcome;
@@ -19,8 +20,8 @@ pub enum Records {
     Named(Vec<String>),
     /// So many.
     Counted(u32),
-    /// By their bytes.
-    Sized(u64),
+    /// By their bytes, with the size of a record if the run's amounts are numbers of records.
+    Sized(u64, Option<u64>),
 }
 
 /// One thing that happened in a step, or is so at its end.
@@ -210,9 +211,15 @@ impl Records {
                 text!(lang, OneRecord { name })
             }
             Records::Named(names) => text!(lang, SeveralRecords { names: &list(lang, names) }),
-            Records::Sized(bytes) => {
-                text!(lang, BytesOfRecords { size: &crate::capacity::size(*bytes) })
-            }
+            Records::Sized(bytes, unit) => match Amount::in_unit(0, *bytes, *unit) {
+                Amount::Records(1) => text!(lang, CountedRecord),
+                Amount::Records(count) => {
+                    text!(lang, CountedRecords { count: &crate::grouped(count) })
+                }
+                Amount::Bytes(bytes) => {
+                    text!(lang, BytesOfRecords { size: &crate::capacity::size(bytes) })
+                }
+            },
             Records::Counted(1) => text!(lang, CountedRecord),
             Records::Counted(count) => text!(lang, CountedRecords { count }),
         }

@@ -265,13 +265,15 @@ fn of_events(run: &Timeline, position: usize, events: &[&Event], lang: Lang) -> 
         };
         return Caption::fixed(what.text(lang), why.text(lang), run.time_at(position));
     };
+    let sentence = narration::sentence(run, headline, lang);
     let others = events
         .iter()
         .filter(|event| event.id != headline.id && event.fact.weight() >= Weight::Meaningful)
         .map(|event| narration::sentence(run, event, lang).what)
+        // The events of one loss have the same sentence.
+        .filter(|other| *other != sentence.what)
         .take(OTHERS_MAX)
         .collect();
-    let sentence = narration::sentence(run, headline, lang);
     Caption { others, ..Caption::new(sentence, Some(headline), headline.at) }
 }
 

@@ -123,7 +123,7 @@ fn a_loss_and_a_line_of_the_script_give_way_to_the_present_state() {
     let caption = caption_at(&mut run, 90, Lang::En);
     assert!(
         caption.starts_with("The producer still writes to broker 0")
-            && caption.ends_with("is lost."),
+            && caption.ends_with("is lost: 8 records, written between 4 s and 11 s."),
         "{caption}"
     );
     let mut run = play("", "stop followers crash; wait 15s; say en \"Wait.\"", "");

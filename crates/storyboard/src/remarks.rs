@@ -12,7 +12,7 @@ use crate::cause::{DecisionKind, GroupDecision};
 pub enum Remark {
     /// The order of starts that avoids a race for the cluster metadata.
     SafeOrder,
-    /// What has slowed down the producers.
+    /// What has slowed down the producers, or else the follower that lacks lost records.
     Slowdown,
     /// Why a follower never catches up.
     EndlessCopy,
@@ -51,7 +51,10 @@ impl Storyboard {
         for kind in kinds {
             match kind {
                 Remark::SafeOrder => texts.extend(notices::metadata_race(run, lang)),
-                Remark::Slowdown => texts.extend(notices::slowdown_cause(run, lang)),
+                Remark::Slowdown => texts.extend(
+                    notices::slowdown_cause(run, lang)
+                        .or_else(|| remarks::lag_before_loss(run, lang)),
+                ),
                 Remark::EndlessCopy => texts.extend(remarks::endless_copy(run, lang)),
                 Remark::Limit => texts.extend(exhaustion::explain(run, lang)),
                 Remark::OffsetsTopic if self.misses_offsets_topic() => {

@@ -9,10 +9,10 @@ use highwater_messages::metadata;
 use highwater_messages::{Lang, tradeoffs as words};
 use highwater_protocol::control::UncleanElection;
 use highwater_scenario::RunOutcome;
+use highwater_scenario::Timeline;
 use highwater_scenario::outcome::user_partitions;
 use highwater_scenario::own_cluster::ProducerSetup;
 use highwater_scenario::sweep::Position;
-use highwater_scenario::Timeline;
 use highwater_storyboard::label::short_duration;
 
 use crate::comparison::{FailureResults, Row};

@@ -29,7 +29,7 @@ impl Step<'_> {
         }
         for (group, at, all) in grouped(processed) {
             let records = match self.processed_bytes(group.as_deref()) {
-                Some(bytes @ 1..) => Records::Sized(bytes),
+                Some(bytes @ 1..) => Records::Sized(bytes, self.after.ledger().record_unit()),
                 _ => Records::Counted(all.len() as u32),
             };
             let clause = match group {

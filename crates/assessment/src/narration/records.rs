@@ -66,7 +66,7 @@ impl Step<'_> {
             // The size includes what retention has deleted since, as that of the processed records does.
             let records = match batches.iter().map(|batch| after.ledger().batch_size(batch)).sum() {
                 0 => records(after, batches.into_iter().flat_map(ids)),
-                bytes => Records::Sized(bytes),
+                bytes => Records::Sized(bytes, after.ledger().record_unit()),
             };
             let clause = if is_unconfirmed {
                 Clause::SentWithoutAck(records)
@@ -183,7 +183,7 @@ fn holders(cluster: &Cluster, batch: &Batch) -> Vec<Node> {
 fn records(cluster: &Cluster, ids: impl IntoIterator<Item = RecordId>) -> Records {
     let ids: Vec<RecordId> = ids.into_iter().collect();
     if let bytes @ 1.. = ids.iter().map(|id| cluster.ledger().retained_size(*id)).sum() {
-        return Records::Sized(bytes);
+        return Records::Sized(bytes, cluster.ledger().record_unit());
     }
     if ids.len() > NAMED_MAX {
         return Records::Counted(ids.len() as u32);

@@ -74,7 +74,7 @@ pub(crate) fn step(past: Past<'_>, id: EventId, lang: Lang) -> Option<ChainStep>
     let state = past.after(id);
 
     let locale = &Locale::of(lang, &state);
-    let sentence = narration::sentence(past.timeline, event, lang);
+    let sentence = narration::own_sentence(past.timeline, event, lang);
     let mut why = match root::told_by(past, id) {
         Some(root) if !detail::is_disk_failure(past, event, &state) => {
             joined(&root::say(past, root, locale), &sentence.why)

@@ -230,7 +230,7 @@ impl Step<'_> {
                     .filter(|it| matches!(it.fact, Fact::WorkDone { .. }))
                     .count();
                 match *records {
-                    Records::Sized(bytes) => {
+                    Records::Sized(bytes, _) => {
                         let ledger = state.ledger();
                         let processed = (0..ledger.record_count()).map(RecordId).filter(|record| {
                             state.groups().any(|group| group.times_done(*record) > 0)
@@ -274,7 +274,7 @@ impl Step<'_> {
             Records::Named(names) => names
                 .iter()
                 .all(|name| meant().any(|it| record_label(&ledger.record_name(it)) == *name)),
-            Records::Sized(bytes) => {
+            Records::Sized(bytes, _) => {
                 *bytes
                     <= meant()
                         .filter_map(|it| {
