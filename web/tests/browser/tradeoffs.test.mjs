@@ -44,9 +44,9 @@ test("both columns can be watched, and watching the reference keeps the user's s
   await click(page, "reference-crash-before-copy");
   await reader.toEnd(page);
   assert.deepEqual([await text(page, "score-lost"), await text(page, "score-latency")], ["0", "45 ms"]);
-  assert.equal(await text(page, "reference"), "Pinned acks=1");
+  assert.equal(await text(page, "reference"), "Pinned\nacks=1");
   await click(page, "reference-crash-before-copy");
-  assert.equal(await text(page, "reference"), "Usual acks=all");
+  assert.equal(await text(page, "reference"), "Usual\nacks=all");
 });
 
 test("pinned settings stay while the controls move", async (t) => {
@@ -57,6 +57,19 @@ test("pinned settings stay while the controls move", async (t) => {
   await shows(page, "tradeoff", "less storage (4× instead of 5×)");
   await click(page, "pin");
   await shows(page, "tradeoff", "more storage (4× instead of 3×)");
+});
+
+test("the pinned column keeps its zones, and both titles name what differs", async (t) => {
+  const { page } = await open(t);
+  await reader.shape(page, { "sites-three": true });
+  await click(page, "pin");
+  await finished(page, "failure-table");
+  const outage = () => page.getByTestId("reference-zone-power-cut").getAttribute("title");
+  const pinned = await page.getByTestId("yours-zone-power-cut").getAttribute("title");
+  await reader.shape(page, { "sites-two": true });
+  await shows(page, "tradeoff", /Cost:.*longer write outage/);
+  assert.deepEqual([await text(page, "own-column"), await text(page, "reference")], ["Yours\n2 racks", "Pinned\n3 racks"]);
+  assert.equal(await outage(), pinned);
 });
 
 test("a change that makes no difference is one press from a failure where it does", async (t) => {
