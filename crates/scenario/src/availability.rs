@@ -8,6 +8,7 @@ use highwater_engine::group_status::GroupStatus;
 use highwater_engine::read_obstacle::ReadObstacle;
 use highwater_protocol::lag::Millis;
 use highwater_protocol::produce::Acks;
+use highwater_protocol::quorum::is_majority;
 use serde::{Deserialize, Serialize};
 
 use crate::outcome::{lacks_leader, user_partitions};
@@ -59,6 +60,8 @@ pub struct Service {
     pub stopped_partitions: u32,
     /// Whether a leader that is alone in its ISR acknowledges writes.
     pub writes_one_copy: bool,
+    /// Whether a partition is stopped while no majority of the controllers is running.
+    pub lacks_quorum: bool,
 }
 
 impl Service {
@@ -100,6 +103,7 @@ pub(crate) struct Status {
     is_below_minimum: bool,
     /// Whether a leader accepts writes without `acks=all`, and can't commit them.
     cannot_commit: bool,
+    lacks_quorum: bool,
     pub(crate) is_rebalancing: bool,
 }
 
@@ -124,6 +128,7 @@ impl Status {
                 && user_partitions(cluster).any(|id| cluster.is_below_minimum(id)),
             cannot_commit: is_stopped
                 && user_partitions(cluster).any(|id| cluster.cannot_commit(id)),
+            lacks_quorum: is_stopped && lacks_quorum(cluster),
             is_rebalancing: cluster.groups().any(GroupStatus::is_rebalancing),
         }
     }
@@ -161,6 +166,7 @@ impl Status {
             read_outage,
             stopped_partitions: writes.stopped_partitions,
             writes_one_copy: writes.has_one_copy,
+            lacks_quorum: self.lacks_quorum,
         }
     }
 
@@ -171,6 +177,11 @@ impl Status {
             Some(_) => Availability::Blocked,
         }
     }
+}
+
+fn lacks_quorum(cluster: &Cluster) -> bool {
+    let running = cluster.voters().iter().filter(|voter| voter.is_up).count();
+    !cluster.voters().is_empty() && !is_majority(running, cluster.config().controllers.voters())
 }
 
 /// Joins consecutive periods that have the same value.

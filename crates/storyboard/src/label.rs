@@ -108,8 +108,10 @@ impl CellLabel {
             } else {
                 label.headline = outage(lang, &time);
             }
-            // The script decides how long a replica is away, so the time alone would look like a limit.
-            if run.writes.below_minimum >= OUTAGE_MS || own.went_offline {
+            // The script decides how long a node is away, so the time alone would look like a limit.
+            if run.writes.ends_with_quorum {
+                label.details.push(words::until_controllers(lang));
+            } else if run.writes.below_minimum >= OUTAGE_MS || own.went_offline {
                 label.details.push(words::until_replica(lang));
             }
         }

@@ -27,6 +27,8 @@ pub struct Outages {
     pub below_minimum: Millis,
     /// The cause of nine tenths of their time, if one cause has that share.
     pub cause: Option<OutageCause>,
+    /// Whether the only outage lasted until a majority of the controllers was started again.
+    pub ends_with_quorum: bool,
     /// What the last outage waits for, if the run ends during it.
     pub waits_for: Option<WaitsFor>,
 }
@@ -45,8 +47,10 @@ impl Outages {
         let is_main = |cause: &OutageCause| {
             total > 0 && 10 * time(periods, &|service| outage(service) == Some(*cause)) >= 9 * total
         };
+        let counted = Vec::from_iter(stops.iter().filter(|stop| length(stop) >= least));
         Outages {
-            count: lengths.iter().filter(|length| **length >= least).count() as u32,
+            count: counted.len() as u32,
+            ends_with_quorum: matches!(counted[..], [only] if ends_with_quorum(periods, only)),
             longest,
             cause: [
                 OutageCause::NoLeader,
@@ -63,6 +67,18 @@ impl Outages {
             waits_for,
         }
     }
+}
+
+/// Whether the controllers had no majority for most of an outage, and it ended soon after their return.
+fn ends_with_quorum(periods: &[Period], outage: &Range<Millis>) -> bool {
+    let without_quorum = || {
+        let periods = periods.iter().filter(|(_, service)| service.lacks_quorum);
+        periods.map(|(period, _)| period).filter(|period| outage.contains(&period.start))
+    };
+    let recovery =
+        without_quorum().next_back().map_or(0, |last| outage.end.saturating_sub(last.end));
+    (1..LONG_OUTAGE_MS).contains(&recovery)
+        && 2 * without_quorum().map(length).sum::<Millis>() >= length(outage)
 }
 
 /// Whether stops are long or frequent enough to be an outage. The changes of leaders in a rolling restart are not.

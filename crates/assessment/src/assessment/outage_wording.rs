@@ -13,6 +13,7 @@ impl Outages {
             return waits_for.text(lang);
         }
         let times = match self.count {
+            1 if self.ends_with_quorum => return words::until_quorum_returned(lang, total),
             0 | 1 => return words::for_time(lang, total),
             2 => words::twice(lang, total),
             count => words::several_times(

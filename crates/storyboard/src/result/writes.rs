@@ -80,7 +80,7 @@ impl Side {
     pub(super) fn writes_line(&self, lang: Lang) -> ResultLine {
         let (run, time) = (&self.assessment, |ms| short_duration(lang, ms));
         let extent = run.writes.extent(&time(run.outcome.without_writes), lang);
-        let is_repeated = run.writes.count > 1;
+        let needs_extent = run.writes.count > 1 || run.writes.ends_with_quorum;
         let text = match self.writes_result() {
             WritesResult::NotSimulated => metadata::not_simulated(lang),
             WritesResult::WentOn => words::went_on(lang),
@@ -88,11 +88,11 @@ impl Side {
                 run.describe(Measure::AckTime, lang)
             }
             WritesResult::Slowed(ms) => words::slowed(lang, ack_latency(lang, ms)),
-            WritesResult::Waited(_) if is_repeated => assessment::they_wait(lang, extent),
+            WritesResult::Waited(_) if needs_extent => assessment::they_wait(lang, extent),
             WritesResult::Waited(ms) => words::waited(lang, time(ms)),
             WritesResult::WaitedForRestart(ms) => words::waited_for_restart(lang, time(ms)),
             WritesResult::WaitsGrew(ms) => assessment::waits_grow(lang, time(ms)),
-            WritesResult::Paused(ms) if !is_repeated => words::paused(lang, time(ms)),
+            WritesResult::Paused(ms) if !needs_extent => words::paused(lang, time(ms)),
             WritesResult::UntilFailover(..OUTAGE_MS) => mirror::until_failover(lang),
             WritesResult::UntilFailover(ms) => mirror::until_failover_after(lang, time(ms)),
             WritesResult::StillStopped(WaitsFor::LowerWriteRate) => capacity::pile_up(lang),

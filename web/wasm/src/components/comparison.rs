@@ -77,10 +77,10 @@ pub(crate) fn FailureTable(ui: &Ui) -> Html {
                     <th scope="col">{ ui.button("pin", &pin, Intent::TogglePin) }</th>
                     <th scope="col" data-testid="own-column">
                         { words::yours(lang) }
-                        if has_reference { { " " }<small>{ own.title(reference, lang) }</small> }
+                        if has_reference { { " " }{ differences(&own.title(reference, lang)) } }
                     </th>
                     if has_reference {
-                        <th scope="col" data-testid="reference">{ &reference_name }{ " " }<small>{ reference.title(own, lang) }</small></th>
+                        <th scope="col" data-testid="reference">{ &reference_name }{ " " }{ differences(&reference.title(own, lang)) }</th>
                     }
                 </tr></thead>
                 for class in failures.chunk_by(|a, b| a.0.class == b.0.class) {
@@ -122,4 +122,9 @@ pub(crate) fn Summary(ui: &Ui) -> Html {
             <b>{ words::tab_failures(ui.lang) }</b>{ " " }<span>{ survival.unwrap_or_default() }</span>
         </button>
     }
+}
+
+/// A column's title, which wraps between its items before it wraps within one.
+fn differences(title: &str) -> Html {
+    html! { <small>for item in title.split_inclusive(", ") { <span>{ item.trim_end() }</span>{ " " } }</small> }
 }
