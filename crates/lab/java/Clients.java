@@ -297,7 +297,12 @@ public final class Clients {
 
     /** offset TOPIC PARTITION earliest|tiered|stable|latest. */
     private String offset(TopicPartition partition, String which) throws Exception {
-        OffsetSpec spec = which.equals("earliest") ? OffsetSpec.earliest() : which.equals("tiered") ? OffsetSpec.latestTiered() : OffsetSpec.latest();
+        OffsetSpec spec = switch (which) {
+            case "earliest" -> OffsetSpec.earliest();
+            // The clients before 3.9 don't have this method.
+            case "tiered" -> (OffsetSpec) OffsetSpec.class.getMethod("latestTiered").invoke(null);
+            default -> OffsetSpec.latest();
+        };
         ListOffsetsOptions options =
             new ListOffsetsOptions(which.equals("latest") ? IsolationLevel.READ_UNCOMMITTED : IsolationLevel.READ_COMMITTED);
         return String.valueOf(

@@ -7,7 +7,7 @@ use highwater_args::{FlagsWithoutVersion, Generations, Shell, generations};
 use highwater_protocol::version::MetadataMode;
 
 const AFTER_HELP: &str = "\
-Requires Linux, root, JDK 17, Maven and iproute2. A cluster stops when the command exits.
+Requires Linux, root, JDK 25, Maven and iproute2. A cluster stops when the command exits.
 Exit codes: 0 the clusters behaved as expected, 1 something differs, 2 a scenario can't be run.";
 
 /// Run scenarios on real Kafka clusters on this machine

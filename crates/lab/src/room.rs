@@ -20,8 +20,8 @@ const PROGRAMS: [(&str, &str); 7] = [
     ("unshare", "util-linux"),
     ("setpriv", "util-linux"),
     ("mount", "mount"),
-    ("java", "openjdk-17-jdk-headless"),
-    ("javac", "openjdk-17-jdk-headless"),
+    ("java", "openjdk-25-jdk-headless"),
+    ("javac", "openjdk-25-jdk-headless"),
     ("mvn", "maven"),
 ];
 
