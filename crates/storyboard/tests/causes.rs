@@ -243,3 +243,16 @@ fn a_setting_of_the_producer_is_the_cause_of_what_it_changes() {
         assert_cause(&Storyboard::new(now, Some(Settings::NONE)), words);
     }
 }
+
+#[test]
+fn a_setting_is_the_cause_for_an_application_that_waits_for_each_ack() {
+    let text = "scenario s;cluster kafka=4.4 brokers=3 send=sync;topic t rf=3;traffic 20/s;wait 9s;freeze 2;wait 7s;resume 2;wait 30s";
+    let scenario = Rc::new(Scenario::parse(&text.replace(';', "\n")).unwrap());
+    for (setting, words) in [
+        ("linger.ms=100", "with linger.ms=100, each batch waited for up to 100 ms"),
+        ("source.waits=true", "with source.waits=true, the source kept"),
+    ] {
+        let now = Timeline::run(Rc::clone(&scenario), Settings::read(setting).unwrap()).unwrap();
+        assert_cause(&Storyboard::new(now, Some(Settings::NONE)), words);
+    }
+}

@@ -104,14 +104,22 @@ pub(super) fn of_change(
                 [DecisionKind::Producer(Producer::DidNotAwaitAck), awaited.kind][run]
             })
         }
-        NeverSent | SourceWait if better.source_waits != worse.source_waits => at_block(&|run| {
-            let waits = configs[run].producer_buffer.source_waits;
-            DecisionKind::Producer(if waits {
-                Producer::SourceWaited
-            } else {
-                Producer::SourceDidNotWait
+        Blocked | NeverSent | SourceWait if better.source_waits != worse.source_waits => {
+            at_block(&|run| {
+                let waits = configs[run].producer_buffer.source_waits;
+                DecisionKind::Producer(if waits {
+                    Producer::SourceWaited
+                } else {
+                    Producer::SourceDidNotWait
+                })
             })
-        }),
+        }
+        // An application that waits for each ack also waits for each batch to linger.
+        Blocked | NeverSent | SourceWait
+            if configs[0].linger() < configs[1].linger() && worse.mode != SendMode::Async =>
+        {
+            at_block(&|run| DecisionKind::Producer(Producer::Lingered(configs[run].linger())))
+        }
         Blocked | NeverSent | SendTimeouts if better.max_block() != worse.max_block() => {
             at_block(&|run| {
                 DecisionKind::Producer(Producer::Blocked(configs[run].producer_buffer.max_block()))
