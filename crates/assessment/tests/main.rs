@@ -15,7 +15,6 @@ mod long_runs;
 mod manual;
 mod quorum_outages;
 mod rolling_restart;
-mod single_records;
 mod skipping;
 mod support;
 mod traces;

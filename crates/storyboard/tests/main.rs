@@ -2,3 +2,4 @@
 
 mod causes;
 mod contrasts;
+mod single_records;

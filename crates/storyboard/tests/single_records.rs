@@ -3,9 +3,10 @@
 use std::rc::Rc;
 
 use highwater_assessment::assessment::{Assessment, Measure, Status};
-use highwater_messages::Lang;
 use highwater_scenario::model::Scenario;
 use highwater_scenario::{Settings, Timeline};
+use highwater_storyboard::Storyboard;
+use highwater_storyboard::cause::Question;
 use oorandom::Rand32;
 use rayon::prelude::*;
 
@@ -77,9 +78,13 @@ impl Case {
         )
     }
 
-    fn play(&self, at: u64, prepare: fn(Scenario) -> Scenario) -> Assessment {
+    fn play(&self, at: u64, prepare: fn(Scenario) -> Scenario) -> (Assessment, Option<Question>) {
         let scenario = Scenario::parse(&self.text(at).replace(';', "\n")).unwrap();
-        Assessment::of(&Timeline::run_to_end(Rc::new(prepare(scenario)), Settings::NONE).unwrap())
+        let run = Timeline::run(Rc::new(prepare(scenario)), Settings::NONE).unwrap();
+        let assessment = Assessment::of(&run);
+        let cause =
+            assessment.worst_harm().and_then(|_| Storyboard::new(run, None).cause()?.question());
+        (assessment, cause)
     }
 
     fn check(&self) -> Result<(), String> {
@@ -87,8 +92,10 @@ impl Case {
         let period = self.round_trip.max(1_000 / self.rate);
         let times = (0..FAULT_TIMES).map(|index| self.at + period * index / FAULT_TIMES);
         let singles = Vec::from_iter(times.map(|at| self.play(at, Scenario::with_single_records)));
-        assert!(load.outcome.bytes.is_some() && singles[0].outcome.bytes.is_none());
-        let judgement = |run: &Assessment| (run.status(), run.worst_harm());
+        assert!(load.0.outcome.bytes.is_some() && singles[0].0.outcome.bytes.is_none());
+        let judgement = |(run, cause): &(Assessment, Option<Question>)| {
+            (run.status(), run.worst_harm(), *cause)
+        };
         // A fault that harms in one millisecond of ten can miss all of those times.
         let mut further = (1..16).flat_map(|step| [step, step * (3_000 / self.rate).max(4)]);
         if singles.iter().all(|single| judgement(single) != judgement(&load))
@@ -97,17 +104,18 @@ impl Case {
                     != judgement(&load)
             })
         {
-            return Err(format!("{} | {}", load.summary(Lang::En), singles[0].summary(Lang::En)));
+            return Err(format!("{:?} | {:?}", judgement(&load), judgement(&singles[0])));
         }
         if self.fault == "wait 5s" && !self.setup.ends_with("sync") {
-            assert_eq!(load.status(), Status::Clear, "{}", self.text(self.at));
+            assert_eq!(load.0.status(), Status::Clear, "{}", self.text(self.at));
         }
         use Measure::{Acknowledged, Duplicated, Lost, NeverSent, Rejected, Unknown};
         for measures in
             [&[Acknowledged][..], &[Lost], &[Duplicated], &[NeverSent], &[Rejected, Unknown]]
         {
-            let amount =
-                |run: &Assessment| measures.iter().map(|measure| run.number(*measure)).sum::<u64>();
+            let amount = |(run, _): &(Assessment, _)| {
+                measures.iter().map(|measure| run.number(*measure)).sum::<u64>()
+            };
             let mean = singles.iter().map(amount).sum::<u64>() / FAULT_TIMES;
             // Each partition has batches of its own.
             if amount(&load).abs_diff(mean)
