@@ -13,6 +13,7 @@ mod load;
 mod load_properties;
 mod long_runs;
 mod manual;
+mod never_sent;
 mod quorum_outages;
 mod rolling_restart;
 mod skipping;

@@ -221,6 +221,8 @@ impl Comparison {
                 return now.describe_relayed(before, lang);
             }
             (Measure::Rejected | Measure::Unknown, amount) => words::writes(lang, amount),
+            // An amount alone would read as what was sent.
+            (Measure::NeverSent, _) => before.describe(measure, lang),
             (Measure::LostCommits, _) => before.figure(measure, lang),
             _ => before.subject(measure, lang),
         };
