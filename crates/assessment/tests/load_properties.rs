@@ -2,7 +2,7 @@
 
 use highwater_assessment::assessment::{Assessment, Measure};
 use highwater_scenario::{RunOutcome, Timeline};
-use oorandom::Rand32;
+use highwater_test_support::{Rand32, load_seeds, pick};
 use rayon::prelude::*;
 
 use crate::load::play;
@@ -26,9 +26,6 @@ struct Case {
 
 impl Case {
     fn new(seed: u64) -> Case {
-        fn pick<T: Copy>(random: &mut Rand32, values: &[T]) -> T {
-            values[random.rand_range(0..values.len() as u32) as usize]
-        }
         let random = &mut Rand32::new(seed);
         let (records_per_second, record_size) = pick(
             random,
@@ -96,9 +93,7 @@ impl Case {
 }
 
 fn for_each_case(check: impl Fn(&Case) -> Result<(), String> + Sync) {
-    let seeds = std::env::var("LOAD_SEEDS")
-        .map_or(highwater_test_support::seeds(50) as _, |count| count.parse().expect("a number"));
-    let failures: Vec<String> = (0..seeds)
+    let failures: Vec<String> = load_seeds(50)
         .into_par_iter()
         .map(Case::new)
         .filter_map(|case| Some(format!("{}\n  {}", case.in_bytes(), check(&case).err()?)))

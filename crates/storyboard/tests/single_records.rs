@@ -1,13 +1,14 @@
 //! A load beside the same traffic record by record. `LOAD_SEEDS=2000` tries more scripts.
 
+use std::mem::discriminant;
 use std::rc::Rc;
 
 use highwater_assessment::assessment::{Assessment, Measure, Status};
 use highwater_scenario::model::Scenario;
 use highwater_scenario::{Settings, Timeline};
 use highwater_storyboard::Storyboard;
-use highwater_storyboard::cause::Question;
-use oorandom::Rand32;
+use highwater_storyboard::cause::DecisionKind;
+use highwater_test_support::{Rand32, load_seeds, pick};
 use rayon::prelude::*;
 
 /// Record by record, a result depends on where the last batch and the last fetch are. A load has the mean of that.
@@ -20,6 +21,27 @@ const FAULTS: [&str; 5] = [
     "stop 1,2 clean;wait 6300ms;start 1,2",
     "stop 1 crash;wait 5s;start 1",
 ];
+
+/// What is said about a run.
+struct Judgement {
+    assessment: Assessment,
+    /// The decision behind its worst harm.
+    cause: Option<DecisionKind>,
+}
+
+impl Judgement {
+    /// The brokers and the sizes that a decision names can depend on the millisecond of the fault.
+    fn agrees_with(&self, other: &Judgement) -> bool {
+        let [own, other] = [self, other].map(|Judgement { assessment, cause }| {
+            (assessment.status(), assessment.worst_harm(), cause.as_ref().map(discriminant))
+        });
+        own == other
+    }
+
+    fn text(&self) -> String {
+        format!("{:?} by {:?}", self.assessment.worst_harm(), self.cause)
+    }
+}
 
 struct Case {
     setup: String,
@@ -34,9 +56,6 @@ struct Case {
 
 impl Case {
     fn new(seed: u64) -> Case {
-        fn pick<T: Copy>(random: &mut Rand32, values: &[T]) -> T {
-            values[random.rand_range(0..values.len() as u32) as usize]
-        }
         let random = &mut Rand32::new(seed);
         let (rate, record_size) = pick(
             random,
@@ -78,13 +97,13 @@ impl Case {
         )
     }
 
-    fn play(&self, at: u64, prepare: fn(Scenario) -> Scenario) -> (Assessment, Option<Question>) {
+    fn play(&self, at: u64, prepare: fn(Scenario) -> Scenario) -> Judgement {
         let scenario = Scenario::parse(&self.text(at).replace(';', "\n")).unwrap();
         let run = Timeline::run(Rc::new(prepare(scenario)), Settings::NONE).unwrap();
         let assessment = Assessment::of(&run);
-        let cause =
-            assessment.worst_harm().and_then(|_| Storyboard::new(run, None).cause()?.question());
-        (assessment, cause)
+        let storyboard = assessment.worst_harm().map(|_| Storyboard::new(run, None));
+        let cause = storyboard.and_then(|it| Some(it.cause()?.decisions().next()?.kind));
+        Judgement { assessment, cause }
     }
 
     fn check(&self) -> Result<(), String> {
@@ -92,29 +111,28 @@ impl Case {
         let period = self.round_trip.max(1_000 / self.rate);
         let times = (0..FAULT_TIMES).map(|index| self.at + period * index / FAULT_TIMES);
         let singles = Vec::from_iter(times.map(|at| self.play(at, Scenario::with_single_records)));
-        assert!(load.0.outcome.bytes.is_some() && singles[0].0.outcome.bytes.is_none());
-        let judgement = |(run, cause): &(Assessment, Option<Question>)| {
-            (run.status(), run.worst_harm(), *cause)
-        };
+        assert!(load.assessment.outcome.bytes.is_some());
+        assert!(singles[0].assessment.outcome.bytes.is_none());
+        if load.assessment.worst_harm().is_some() && load.cause.is_none() {
+            return Err(format!("no cause: {}", load.text()));
+        }
         // A fault that harms in one millisecond of ten can miss all of those times.
         let mut further = (1..16).flat_map(|step| [step, step * (3_000 / self.rate).max(4)]);
-        if singles.iter().all(|single| judgement(single) != judgement(&load))
-            && further.all(|later| {
-                judgement(&self.play(self.at + later, Scenario::with_single_records))
-                    != judgement(&load)
-            })
+        let play_later = |later| self.play(self.at + later, Scenario::with_single_records);
+        if !singles.iter().any(|single| single.agrees_with(&load))
+            && !further.any(|later| play_later(later).agrees_with(&load))
         {
-            return Err(format!("{:?} | {:?}", judgement(&load), judgement(&singles[0])));
+            return Err(format!("{} | {}", load.text(), singles[0].text()));
         }
         if self.fault == "wait 5s" && !self.setup.ends_with("sync") {
-            assert_eq!(load.0.status(), Status::Clear, "{}", self.text(self.at));
+            assert_eq!(load.assessment.status(), Status::Clear, "{}", self.text(self.at));
         }
         use Measure::{Acknowledged, Duplicated, Lost, NeverSent, Rejected, Unknown};
         for measures in
             [&[Acknowledged][..], &[Lost], &[Duplicated], &[NeverSent], &[Rejected, Unknown]]
         {
-            let amount = |(run, _): &(Assessment, _)| {
-                measures.iter().map(|measure| run.number(*measure)).sum::<u64>()
+            let amount = |run: &Judgement| {
+                measures.iter().map(|measure| run.assessment.number(*measure)).sum::<u64>()
             };
             let mean = singles.iter().map(amount).sum::<u64>() / FAULT_TIMES;
             // Each partition has batches of its own.
@@ -130,9 +148,7 @@ impl Case {
 
 #[test]
 fn a_load_has_the_result_of_its_records_one_by_one() {
-    let seeds = std::env::var("LOAD_SEEDS")
-        .map_or(highwater_test_support::seeds(60) as _, |count| count.parse().expect("a number"));
-    let failures: Vec<String> = (0..seeds)
+    let failures: Vec<String> = load_seeds(60)
         .into_par_iter()
         .map(Case::new)
         .filter_map(|case| Some(format!("{}\n  {}", case.text(case.at), case.check().err()?)))
