@@ -2,6 +2,7 @@
 
 mod consumer_wording;
 mod effects;
+mod ending;
 mod latency;
 mod measures;
 mod name;
@@ -27,11 +28,12 @@ use highwater_scenario::{Completion, DeviationKind, RunOutcome, Settings, Timeli
 use serde::{Deserialize, Serialize};
 
 use effects::Effects;
+pub use ending::Ending;
 use latency::{exceeds, first_ack, read_delay};
 pub use measures::{Harm, Measure, Role};
 pub use outage::{Outages, WaitsFor, outage_periods};
 pub use producer::Partitioning;
-pub use setup::{Setup, slider_position, target_position};
+pub use setup::{SetupSummary, slider_position, target_position};
 pub(crate) use value::wait_time;
 pub use value::{Unit, Value, coarse_duration, short_duration, times_differ};
 use waits::ReaderWaits;
@@ -52,7 +54,7 @@ pub const SLOW_ACK_MS: Millis = 250;
 pub struct Assessment {
     /// The counts and times. After a failover they follow the clients to the target.
     pub outcome: RunOutcome,
-    pub setup: Setup,
+    pub setup: SetupSummary,
     pub faults: Faults,
     /// Whether a step or a user's action did not apply, which makes it a different failure.
     pub is_partial: bool,
@@ -60,6 +62,8 @@ pub struct Assessment {
     pub is_live: bool,
     pub writes: Outages,
     pub reads: Outages,
+    /// Whether no write was under way during the outages, as in a script that writes before and after them.
+    pub is_producer_idle: bool,
     /// The time without reads in which writes worked.
     without_reads_only: Millis,
     /// The time without reads that is due to transactions of an ordinary length.
@@ -164,7 +168,7 @@ impl Assessment {
         outcome: RunOutcome,
         is_live: bool,
     ) -> Assessment {
-        let (outcome, setup) = (outcome.for_clients(), Setup::of(run, run.settings()));
+        let (outcome, setup) = (outcome.for_clients(), SetupSummary::of(run, run.settings()));
         let (source, active) = (clusters.source(), clusters.active());
         let periods = Vec::from_iter(run.service(active.now()));
         // A script without traffic does not wait, so any period counts.
@@ -183,15 +187,18 @@ impl Assessment {
                 || run.skipped_user_actions().next().is_some(),
             is_live,
             writes: Outages::of(
+                run,
                 &periods,
-                |service| service.write_outage,
+                (|service| service.write_outage, |service| service.write_repair),
                 WaitsFor::of_writes(active, setup.acks).filter(|_| goes_on),
             ),
             reads: Outages::of(
+                run,
                 &periods,
-                |service| service.read_outage,
+                (|service| service.read_outage, |service| service.read_repair),
                 if goes_on { WaitsFor::of_reads(active, &periods) } else { None },
             ),
+            is_producer_idle: !run.is_live() && outage::is_producer_idle(source, &periods),
             without_reads_only: outage::time(&periods, &|service| {
                 service.read_outage.is_some() && service.write_outage.is_none()
             }),
@@ -380,6 +387,12 @@ impl Assessment {
     #[must_use]
     pub fn waits_for(&self) -> Option<WaitsFor> {
         self.writes.waits_for.or(self.reads.waits_for)
+    }
+
+    /// Whether an outage does not end by itself.
+    #[must_use]
+    pub fn needs_repair(&self) -> bool {
+        self.waits_for().or(self.writes.ending.repair()).or(self.reads.ending.repair()).is_some()
     }
 
     /// Whether no write of the traffic succeeded.

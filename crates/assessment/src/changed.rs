@@ -14,12 +14,13 @@ use highwater_protocol::{BrokerId, BrokerSet};
 use highwater_scenario::condition::Condition;
 use highwater_scenario::differences::{BatchFate, ProduceAnswer as Told};
 use highwater_scenario::model::Scenario;
-use highwater_scenario::{Difference, ScriptEnd, Settings, Timeline, differences};
+use highwater_scenario::{Difference, ScriptEnd, Settings, Setup, Timeline, differences};
 
+use crate::assessment::Assessment;
 use crate::comparison::Comparison;
 use crate::document::{Answer, Block};
 use crate::moment::Moment;
-pub use settings::{Played, differing_settings, long_differences, short_differences};
+pub use settings::{differing_settings, long_differences, short_differences};
 
 /// The most details that are listed.
 const DETAILS_MAX: usize = 5;
@@ -28,11 +29,8 @@ const DETAILS_MAX: usize = 5;
 #[derive(Debug)]
 pub struct Change {
     pub comparison: Comparison,
-    /// The scenario of the run before, which can have another cluster.
-    scenario_before: Rc<Scenario>,
-    scenario: Rc<Scenario>,
-    before: Settings,
-    now: Settings,
+    before: Setup,
+    now: Setup,
     mixed: [settings::Mixed; 2],
     differences: Vec<Difference>,
 }
@@ -43,10 +41,8 @@ impl Change {
     pub fn new(before: &Timeline, now: &Timeline) -> Change {
         Change {
             comparison: Comparison::of_runs(before, now),
-            scenario_before: Rc::clone(before.model()),
-            scenario: Rc::clone(now.model()),
-            before: *before.settings(),
-            now: *now.settings(),
+            before: Setup::of(before),
+            now: Setup::of(now),
             mixed: [before, now].map(Timeline::mixed_controls),
             // While traffic goes on, the last state depends on how far the run was played.
             differences: if now.is_live() { Vec::new() } else { differences(before, now) },
@@ -56,23 +52,18 @@ impl Change {
     /// Which settings differ, with every gain and cost.
     #[must_use]
     pub fn headline(&self, lang: Lang) -> String {
-        let settings = long_differences(
-            (&self.scenario_before, &self.before),
-            (&self.scenario, &self.now),
-            lang,
-        );
+        let settings = long_differences(&self.before, &self.now, lang);
         words::with_settings(lang, settings, self.comparison.sentences(lang))
     }
 
     /// The values of the settings that differ, before and now.
     #[must_use]
     pub fn settings(&self, lang: Lang) -> [String; 2] {
-        let before = self.before.with_acks(Some(self.comparison.before.setup.acks));
-        let now = self.now.with_acks(Some(self.comparison.now.setup.acks));
-        let [before, now] = [
-            ((&*self.scenario_before, &before), &self.mixed[0]),
-            ((&*self.scenario, &now), &self.mixed[1]),
-        ];
+        let with_acks = |setup: &Setup, run: &Assessment| {
+            setup.with(setup.settings.with_acks(Some(run.setup.acks)))
+        };
+        let before = (&with_acks(&self.before, &self.comparison.before), &self.mixed[0]);
+        let now = (&with_acks(&self.now, &self.comparison.now), &self.mixed[1]);
         [(now, before), (before, now)]
             .map(|(other, own)| settings::short_settings(other, own, lang))
     }
@@ -80,10 +71,10 @@ impl Change {
     /// How the last states differ, the most important difference first.
     #[must_use]
     pub fn details(&self, lang: Lang) -> Vec<String> {
-        let locale = Locale::new(lang, self.scenario.node_ids());
-        let config = self.now.config(&self.scenario);
+        let Setup { scenario, settings } = &self.now;
+        let (locale, config) = (Locale::new(lang, scenario.node_ids()), settings.config(scenario));
         let shown = self.differences.iter().take(DETAILS_MAX);
-        shown.map(|it| difference(it, &self.scenario, &config, &locale)).collect()
+        shown.map(|it| difference(it, scenario, &config, &locale)).collect()
     }
 }
 

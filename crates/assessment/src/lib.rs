@@ -18,6 +18,7 @@ pub mod danger;
 pub mod document;
 pub mod exhaustion;
 pub mod html;
+pub mod markdown;
 pub mod mistakes;
 pub mod moment;
 pub mod narration;

@@ -140,8 +140,8 @@ fn the_results_of_applications_name_their_records() {
         이점: 중복 처리 없음(이전: m0, m1). 대가: m2 처리 누락.
         Gain: no record is processed twice (before: m0 and m1). Cost: none in this failure.
         이점: 중복 처리 없음(이전: m0, m1). 대가: 이 장애에서는 없음.
-        Gain: topic “new” gets b too. Cost: none in this failure.
-        이점: new 토픽에도 b 기록. 대가: 이 장애에서는 없음.
+        Gain: topic “new” gets b too. Cost: none here; in both runs writes stop for at least 30 s, until the fault is repaired; 1 write has an unknown result.
+        이점: new 토픽에도 b 기록. 대가: 이 장애에서는 없음. 두 실행 모두 장애가 복구될 때까지 최소 30초 동안 쓰기 중단, 쓰기 1건 결과 불명.
         Gain: no record is processed twice (before: m0); the consumers keep running. Cost: m1 goes to the dead letter queue.
         이점: 중복 처리 없음(이전: m0), 컨슈머가 중단되지 않음. 대가: m1은 데드 레터 큐로 이동.
         Gain: records wait up to 40 ms instead of 20 s for the group. Cost: none in this failure.

@@ -59,7 +59,7 @@ const LESSONS: &[(&str, &[&str], &[&str])] = &[
     ("partition-expansion", &[], &["unprocessed"]),
     ("poison-record", &["groupStopped"], &["deadLettered"]),
     ("polled-too-late", &[], &["longestWait"]),
-    ("replicas-and-failover", &["storage"], &["withoutLeader"]),
+    ("replicas-and-failover", &["storage"], &["withoutWrites"]),
     ("restart-outruns-replication", &["withoutWrites"], &[]),
     ("retention", &[], &["unprocessed"]),
     ("revoked-or-lost", &["reprocessed"], &[]),

@@ -19,10 +19,7 @@ fn writes_wait_for_the_zone_that_has_most_controllers() {
     for away in [30, 90] {
         let faults = format!("stop rack:a power-cut;wait {away}s;start rack:a");
         let (two, three) = (outage("a,b", &faults), outage("a,b,c", &faults));
-        assert!(
-            two.starts_with("writes stop until a majority of the controllers is back ("),
-            "{two}"
-        );
+        assert!(two.starts_with("writes stop until zone a returns ("), "{two}");
         assert!(three.starts_with("writes stop for "), "{three}");
     }
 }
@@ -34,6 +31,6 @@ fn controllers_are_not_named_if_something_else_ends_the_outage() {
         "stop c1 crash;stop c2 crash;stop 0,1,2 crash;wait 40s;start c1;start c2;wait 30s;start 0,1,2",
     ] {
         let outage = outage("a,b", faults);
-        assert!(outage.starts_with("writes stop for "), "{faults}: {outage}");
+        assert!(!outage.contains("controllers"), "{faults}: {outage}");
     }
 }

@@ -8,6 +8,7 @@ use highwater_engine::Cluster;
 use highwater_messages::assessment::example_command;
 use highwater_messages::{Label, Lang, caption, cli, decisions};
 use highwater_protocol::KafkaVersion;
+use highwater_scenario::Setup;
 use highwater_scenario::{Fit, Held, ScriptEnd, Timeline};
 use highwater_storyboard::{Remark, Storyboard};
 
@@ -83,8 +84,8 @@ fn told(timeline: &Timeline, args: &RunArgs, failed: &[(u32, String)]) -> String
     let _ = writeln!(text, "{}: {}", Label::OutcomeTitle.text(lang), figures.join(", "));
     let _ = writeln!(text, "{}", storyboard.result_sentence(lang));
     let own = timeline.settings().of_version();
-    let compared =
-        (*timeline.settings() != own).then(|| Storyboard::new(timeline.clone(), Some(own)));
+    let compared = (*timeline.settings() != own)
+        .then(|| Storyboard::new(timeline.clone(), Some(Setup::of(timeline).with(own))));
     let changed_cause = compared.as_ref().and_then(|compared| cause_of_difference(compared, lang));
     if changed_cause.is_none()
         && let Some(cause) = storyboard.cause_sentence(lang)

@@ -9,6 +9,7 @@ use highwater_figure::{Division, Figure, Film, FilmWriter, Layout, Palette, STYL
 use highwater_messages::Lang;
 use highwater_raster::{Fonts, Rasterizer};
 use highwater_scenario::Settings;
+use highwater_scenario::Setup;
 
 use crate::args::{LangArgs, number};
 use crate::outcome::CommandResult;
@@ -143,12 +144,12 @@ fn figure(args: &SvgArgs) -> Result<Figure, CommandResult> {
         return Ok(figure);
     }
     // A version is compared only if nothing else differs.
-    figure.compare_with(Some(settings.of_version()));
+    figure.compare_with(Some(Setup::new(figure.model(), settings.of_version())));
     if figure.comparison().is_none() {
         if let Some(sides) = figure.with_both_sides() {
             return Ok(sides);
         }
-        figure.compare_with(Some(Settings::NONE));
+        figure.compare_with(Some(Setup::new(figure.model(), Settings::NONE)));
     }
     figure.comparison().is_some().then_some(figure).ok_or_else(|| {
         CommandResult::bad_input(format!(

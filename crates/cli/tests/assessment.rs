@@ -20,13 +20,13 @@ fn a_command_says_what_the_clients_experienced() {
         ("compare mirror-lag |rf=2", "less storage", "when I upgrade"),
         (
             "run @held-records.hw --min-isr 3",
-            "Cost: the minimum blocks reads for 150 s",
+            "Cost: the minimum blocks reads until broker 2 returns",
             "reads 0 s",
         ),
-        ("failures --min-isr 3 --acks 1", "no reads 150 s", "Cost: none"),
+        ("failures --min-isr 3 --acks 1", "Reads stop until broker 0 returns.", "Cost: none"),
         ("run settings-by-workload --rf 1", "can’t be compared", "less storage"),
         ("run metrics-in-failure --min-isr 3", "can’t be compared", "instead of"),
-        ("run @rebuild.hw --min-isr 3", "Cost: writes stop for 2 h 47 min", "stop until"),
+        ("run @rebuild.hw --min-isr 3", "return, and for 2 h 47 min", "in this run) (before"),
         ("run rolling-restart --rf 5 --min-isr 5", "5 times (up to 11 s each", "for 51 s"),
         (
             "run kip101-loss --min-isr 2",

@@ -44,7 +44,7 @@ fn on_page(slug: &str, [before, now]: [Settings; 2]) -> Option<String> {
         link: Link {
             slug: slug.to_owned(),
             settings: now,
-            before: Some(before),
+            before: Some(before.into()),
             ..Link::default()
         },
         lang: En,
@@ -114,9 +114,12 @@ fn is_also_in(decision: &Decision, own: &Timeline, other: &Timeline) -> Option<b
             elects_as_often(broker, &[ElectedFrom::AnyReplica, ElectedFrom::LastKnownLeader])
         }
         DecisionKind::ElectedWithout(_)
+        | DecisionKind::ElectedUncleanly(..)
         | DecisionKind::ElectedAfterUncleanShutdown(_)
+        | DecisionKind::ElectedWithNewDisk(_)
         | DecisionKind::ElectedAfterRemoval(_)
         | DecisionKind::DisksLost(_)
+        | DecisionKind::CopiesLost(_)
         | DecisionKind::Unflushed(_) => is_lost,
         DecisionKind::TruncatedToHighWatermark(broker) => is_lost && !holds(end, broker),
         DecisionKind::ElectedWith(broker) | DecisionKind::KeptByEpoch(broker) => holds(end, broker),

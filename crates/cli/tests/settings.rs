@@ -21,11 +21,11 @@ fn one_line_says_what_a_setting_changed() {
     for (call, sentence) in [
         (
             "acks-all-alone --min-isr 2",
-            "replicas=2. Gain: nothing is lost (before: 1 lost). Cost: 1 write fails.",
+            "replicas=2. Gain: nothing is lost (before: 1 lost). Cost: 1 write fails; in both runs writes stop until broker 0 returns.",
         ),
         (
             "acks-all-alone --min-isr 2 --lang ko",
-            "이점: 유실 없음(이전: 유실 1건). 대가: 쓰기 1건 실패.",
+            "이점: 유실 없음(이전: 유실 1건). 대가: 쓰기 1건 실패",
         ),
         (
             "two-crashes --rf 2",
@@ -111,7 +111,7 @@ fn each_of_the_failures_is_a_scenario_that_run_plays_with_the_same_outcome() {
         assert_eq!(failure["outcome"], json(&format!("run {name} {flags}"))["outcome"], "{name}");
     }
     assert_eq!([&failures[0]["result"], &failures[0]["baseline"]["result"]], ["lost", "survived"]);
-    prints("failures --rf 1 --min-isr 1", 0, "everything lost");
+    prints("failures --rf 1 --min-isr 1", 0, "The whole log is lost.");
     prints("failures --rf 4 --brokers 3", 2, "needs 4 brokers");
 }
 

@@ -54,7 +54,7 @@ fn a_broker_is_inspected() {
 fn generations_are_compared() {
     let text = asked(&["compare", "kip101-loss", "hw,elr", "--all"]);
     assert!(text.contains("\nm2 | acked, lost | ≠ acked, on the leader *\n"), "{text}");
-    assert!(text.contains("\n  No record is lost, but writes stop"), "{text}");
+    assert!(text.contains("\n  No record is lost, but the topic can’t take writes"), "{text}");
     let settings = asked(&["compare", "acks-min-isr", "gen=hw|gen=elr&min=1", "--at", "1s"]);
     assert!(settings.contains("\nELR · min.insync.replicas=1 · "), "{settings}");
     let alone = asked(&["compare", "kip101-loss", "--all"]);

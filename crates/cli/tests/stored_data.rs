@@ -100,13 +100,15 @@ fn links_keep_their_statements_their_settings_their_times_and_their_outcome() {
         let text = text.as_deref().or(failures::text(&link.slug)).unwrap_or(library::FREE_PLAY);
         let scenario = Rc::new(Scenario::parse(text).expect(address));
         let (run, _) = link.play(Rc::clone(&scenario)).expect(address);
-        let opened = Link { text: None, before_cluster: None, ..link.clone() }.write();
+        let before = link.before.take();
+        let settings = before.as_ref().map(|before| before.settings.into());
+        let opened = Link { text: None, before: settings, ..link.clone() }.write();
         let mut pin = vec![opened.split_once('?').unwrap_or_default().1.to_owned(), run_pin(&run)];
         pin.extend(link.text.is_some().then(|| statements(&scenario)));
-        pin.extend(link.before_cluster.as_deref().map(statements));
-        if let Some(settings) = link.before {
-            let before = link.before_cluster.map(|it| Rc::new(it.in_failure_of(&scenario)));
-            pin.push(run_pin(&Timeline::run(before.unwrap_or(scenario), settings).expect(address)));
+        if let Some(before) = before {
+            pin.extend(before.cluster.as_deref().map(statements));
+            let before = before.beside(&scenario).playing(&scenario);
+            pin.push(run_pin(&Timeline::run(before.scenario, before.settings).expect(address)));
         }
         pin.extend(link.notes.iter().map(|note| format!("{note:?}")));
         pin.join("\t")

@@ -147,11 +147,17 @@ pub struct SceneSnapshot {
 impl SceneSnapshot {
     /// One partition on the brokers that have it. Consumers still list all their partitions.
     #[must_use]
-    pub fn of_partition(mut self, id: u16) -> SceneSnapshot {
+    pub fn of_partition(self, id: u16) -> SceneSnapshot {
+        self.of_partition_and(id, BrokerSet::default())
+    }
+
+    /// The same with some more brokers, whether or not they have the partition.
+    #[must_use]
+    pub fn of_partition_and(mut self, id: u16, brokers: BrokerSet) -> SceneSnapshot {
         self.other_partitions = self.scene.partitions.extract_if(.., |it| it.id != id).collect();
         self.scene.brokers.retain_mut(|broker| {
             Rc::make_mut(broker).lanes.retain(|lane| lane.partition == id);
-            !broker.lanes.is_empty()
+            !broker.lanes.is_empty() || brokers.iter().any(|id| id.0 == broker.id)
         });
         let added = self.groups.iter_mut().map(|it| &mut it.view);
         for group in added.chain(self.scene.group.as_mut().map(Rc::make_mut)) {

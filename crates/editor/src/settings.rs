@@ -6,7 +6,9 @@ use highwater_figure::Figure;
 use highwater_scenario::model::{Scenario, Statement};
 use highwater_scenario::retold::{as_scenario, with_settings};
 use highwater_scenario::settings::Setting;
-use highwater_scenario::{Action, Fit, Generations, Held, ScriptEnd, Settings, Timeline, block};
+use highwater_scenario::{
+    Action, Fit, Generations, Held, ScriptEnd, Settings, Timeline, WrittenSetup, block,
+};
 use serde::Serialize;
 
 /// The text that "Open in the editor" begins with.
@@ -34,7 +36,11 @@ pub fn apply_settings(text: &str, settings: &str) -> Option<String> {
 }
 
 fn read_settings(query: &str, scenario: &Scenario) -> Option<Settings> {
-    Some(Settings::read(query).ok()?.without_defaults(scenario).with_shortest_kafka(scenario))
+    Some(fewest(Settings::read(query).ok()?, scenario))
+}
+
+fn fewest(settings: Settings, scenario: &Scenario) -> Settings {
+    settings.without_defaults(scenario).with_shortest_kafka(scenario)
 }
 
 /// As [`apply_settings`], with a figure's controls, and with a contrast to the run under `before`.
@@ -56,7 +62,9 @@ pub fn draft(
         let now = Timeline::run(Rc::clone(&scenario), settings).ok()?;
         let other = match before {
             Some(before) => {
-                Some(Timeline::run(Rc::clone(&scenario), read_settings(before, &scenario)?).ok()?)
+                let before = WrittenSetup::read(before).ok()?.beside(&scenario).playing(&scenario);
+                let settings = fewest(before.settings, &before.scenario);
+                Some(Timeline::run(before.scenario, settings).ok()?)
             }
             None => Figure::new(Rc::clone(&scenario), settings)
                 .other()
@@ -104,6 +112,19 @@ fn of_two_runs(before: &Timeline, now: &Timeline) -> Option<String> {
         let other =
             values[0].get(setting).filter(|other| *other != value && setting.row().is_compared)?;
         let sides = [other, value].map(|value| Settings::NONE.with(setting, Some(value)));
+        // Another difference may have no effect on these events, and would still be taken from one side.
+        let rest = values.map(|all| {
+            all.filter(|other, _| {
+                other != setting
+                    && other != Setting::Brokers
+                    && other.row().is_compared
+                    && !(other.is_of_version() && setting.is_of_version())
+                    && runs.iter().any(|run| run.settings().get(other).is_some())
+            })
+        });
+        if rest[0] != rest[1] || !before.model().has_cluster_of(now.model()) {
+            return None;
+        }
         let mut script = Vec::new();
         for statement in now.model().script() {
             let played = runs.map(|run| as_played(statement, run, now.settings()));

@@ -256,3 +256,12 @@ fn a_reference_to_the_library_is_checked_with_its_own_controls() {
     assert_eq!(marked("scenario one-beat-late\ncontrols unclean"), ["controls unclean"]);
     assert!(marked("scenario one-beat-late\ncontrols rff").contains(&"rff".to_owned()));
 }
+
+#[test]
+fn a_contrast_does_not_take_a_second_difference_from_one_side() {
+    let text = highwater_scenario::failures::text("crash-before-copy").unwrap();
+    let lacks_comparison = |settings| {
+        highwater_editor::draft(text, settings, Some(""), None).unwrap().lacks_comparison
+    };
+    assert_eq!(["acks=1", "acks=1&unclean=on"].map(lacks_comparison), [false, true]);
+}

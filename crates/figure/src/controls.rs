@@ -6,12 +6,11 @@ use highwater_assessment::changed::Change;
 use highwater_assessment::comparison::Comparison;
 use highwater_messages::Lang;
 use highwater_protocol::produce::Acks;
-use highwater_scenario::Settings;
-use highwater_scenario::Timeline;
 use highwater_scenario::settings::{Kind, Setting};
 use highwater_scenario::sweep::RF_MAX;
+use highwater_scenario::{Settings, Setup, Timeline, block};
 
-use crate::{ComparedTakes, Figure};
+use crate::{ComparedTakes, Figure, sides};
 
 impl Figure {
     /// Whether one of these controls changes the same setting as the switch.
@@ -53,18 +52,18 @@ impl Figure {
             settings.without_defaults(&self.scenario),
             self.division,
         );
-        figure.compare_with(Some(*before.settings()));
+        figure.compare_with(Some(Setup::of(before)));
         let now = figure.take()?.timeline();
-        let needs_sentence = figure.comparison.is_none()
-            && !self.scenario.plays_alike(before.settings(), now.settings());
+        let needs_sentence =
+            figure.comparison.is_none() && !Setup::of(before).plays_like(&Setup::of(now));
         let sentence = needs_sentence.then(|| Change::new(before, now).headline(lang));
         *self = figure;
         sentence
     }
 
-    /// Shows the run under other settings as "Before", or closes it.
+    /// Shows the run in another setup as "Before", or closes it.
     #[doc(hidden)]
-    pub fn compare_with(&mut self, before: Option<Settings>) {
+    pub fn compare_with(&mut self, before: Option<Setup>) {
         let now = self.take().map(|it| *it.timeline().settings());
         self.comparison = before.zip(now).and_then(|(before, now)| {
             ComparedTakes::new(&self.scenario, before, now, self.division)
@@ -85,8 +84,22 @@ impl Figure {
         let [first, _] = &self.takes[..] else { return None };
         let mut figure = Figure::divided(Rc::clone(&self.scenario), self.settings, self.division);
         figure.choose(1);
-        figure.compare_with(Some(*first.timeline().settings()));
+        figure.compare_with(Some(Setup::of(first.timeline())));
         figure.comparison.is_some().then_some(figure)
+    }
+
+    /// A text of this figure that opens on the side that is shown. A code block has no attribute for that.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn text_on_side(&self, text: &str) -> String {
+        let sides = sides::of(&self.scenario, &Settings::NONE);
+        if sides::opening(&self.scenario, &Settings::NONE, &sides).unwrap_or(0) == self.side {
+            return text.to_owned();
+        }
+        // The last `show` decides.
+        let last = block::lines_of(text, "show").last().or(block::line_of(text, "cluster"));
+        let statement = if self.side == 0 { "show first-side" } else { "show second-side" };
+        block::with_lines_replaced(text, &[], last.map_or(1, |line| line + 1), Some(statement))
     }
 
     /// Where the controls stand.

@@ -77,6 +77,19 @@ impl Take {
     }
 }
 
+/// Gives the scenes of the run before the captions that its `moment` statements have, each at the nearest scene.
+pub(crate) fn with_captions_of(run: &Timeline, mut scenes: Scenes) -> Scenes {
+    for edit in run.moment_edits().into_iter().filter(|edit| edit.caption().is_some()) {
+        let steps = scenes.iter_mut().filter(|(_, text)| !matches!(text, ShotText::Result));
+        if let Some((_, text)) =
+            steps.min_by_key(|(end, _)| run.time_at(*end).abs_diff(edit.id.time))
+        {
+            *text = edited(edit, text);
+        }
+    }
+    scenes
+}
+
 fn edited(edit: &MomentEdit, text: &ShotText) -> ShotText {
     ShotText::Edited(Rc::new(edit.clone()), Box::new(text.unedited().clone()))
 }

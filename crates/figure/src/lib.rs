@@ -105,7 +105,7 @@ impl Figure {
         };
         let mut takes: Vec<Take> = sides.iter().filter_map(play).collect();
         picture::align(&mut takes);
-        let own = sides.iter().position(|side| side.is_chosen);
+        let own = sides::opening(&scenario, &settings, &sides).filter(|side| *side < takes.len());
         Figure { scenario, settings, division, takes, side: own.unwrap_or(0), comparison: None }
     }
 

@@ -2,6 +2,7 @@
 
 use highwater_protocol::KafkaVersion;
 use highwater_scenario::Settings;
+use highwater_scenario::concept::Detail;
 use highwater_scenario::model::Scenario;
 
 pub(crate) struct Side {
@@ -29,6 +30,15 @@ pub(crate) fn of(scenario: &Scenario, settings: &Settings) -> Vec<Side> {
             .and_then(|it| of_releases(it, settings))
             .unwrap_or_else(|| vec![side(Settings::NONE)]),
     }
+}
+
+/// The side on which a figure opens: that of its settings, or the one that its text shows, or that of the scenario's own.
+pub(crate) fn opening(scenario: &Scenario, settings: &Settings, sides: &[Side]) -> Option<usize> {
+    let shown = scenario.details().iter().rev().find_map(|detail| match detail {
+        Detail::Side(side) if *settings == Settings::NONE => Some(usize::from(*side)),
+        _ => None,
+    });
+    shown.or_else(|| sides.iter().position(|side| side.is_chosen))
 }
 
 /// A switch between generations becomes one between releases, if the settings name one of those.

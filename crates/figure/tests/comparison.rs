@@ -305,3 +305,39 @@ mod large {
         assert!(different > at_least(50 / 3) && gains > at_least(300 / 3), "{different} {gains}");
     }
 }
+
+const TWO_SIDES: &str = "scenario two-sides
+contrast acks=all,1
+cluster brokers=3 kafka=4.4
+topic orders rf=3 min.insync.replicas=2
+moment 2s say \"Only the first side says this.\" in acks=all
+traffic 1/s
+wait 3500ms
+slow leader 700ms as old
+wait 600ms
+stop old crash
+wait 30s
+";
+
+#[test]
+fn a_shared_text_opens_on_the_side_that_was_shown() {
+    let mut text = TWO_SIDES.to_owned();
+    for side in [1, 0, 0, 1] {
+        let mut figure = Figure::parse(&text, Settings::NONE).unwrap();
+        figure.choose(side);
+        text = figure.text_on_side(&text);
+        assert_eq!(Figure::parse(&text, Settings::NONE).unwrap().side(), side, "{text}");
+    }
+}
+
+#[test]
+fn both_sides_keep_the_captions_of_the_first() {
+    let both = Figure::parse(TWO_SIDES, Settings::NONE).unwrap().with_both_sides().unwrap();
+    let comparison = both.comparison().unwrap();
+    let scenes = 0..comparison.now.scenes().len();
+    let captions = Vec::from_iter(scenes.flat_map(|scene| comparison.paragraphs(scene, Lang::En)));
+    assert!(
+        captions.contains(&"Before: Only the first side says this.".to_owned()),
+        "{captions:?}"
+    );
+}

@@ -4,6 +4,7 @@ use highwater_diagram::sketch::PictureSize;
 use highwater_figure::Figure;
 use highwater_messages::Lang;
 use highwater_scenario::Settings;
+use highwater_scenario::Setup;
 use highwater_scenario::failures::Failure;
 use highwater_scenario::model::Scenario;
 use highwater_scenario::own_cluster::{ClusterChange, Load};
@@ -56,7 +57,8 @@ fn a_whole_rebuild_is_drawn_at_the_time_when_the_tiered_one_ends() {
             it.on_changed_cluster(Some(change), &settings).unwrap().scenario
         });
     let mut figure = Figure::new(scenario.into(), settings);
-    figure.compare_with(Some(Settings::read("kafka=4.4&remote.storage.enable=false").unwrap()));
+    let before = Settings::read("kafka=4.4&remote.storage.enable=false").unwrap();
+    figure.compare_with(Some(Setup::new(figure.model(), before)));
     let svg = picture(&figure, figure.comparison().unwrap().result_scene);
     // All of it takes 1 h 39 min.
     assert!(svg.contains("1 h 33 min left"), "{svg}");

@@ -34,7 +34,7 @@ fn a_run_made_by_hand_reaches_its_outage_and_its_cause() {
         Broker 1 crashes.
         The ISR is below the minimum.
         1 in sync is below minimum 2: #S is written, but gets no ack.
-        Records: nothing is lost. Writes: they stop until a broker returns. The leader rejected #S with only 1 in sync (minimum 2)."#]].assert_eq(&captions(&open(TWO_CRASHES, Division::Moments)).join("\n"));
+        Records: nothing is lost. Writes: they stop until broker 1 or 2 returns. The leader rejected #S with only 1 in sync (minimum 2)."#]].assert_eq(&captions(&open(TWO_CRASHES, Division::Moments)).join("\n"));
 }
 
 #[test]

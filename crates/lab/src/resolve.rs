@@ -22,7 +22,7 @@ pub fn without_roles(run: &Timeline) -> Scenario {
     let start = run.state_at(0);
     let mut leaders: Vec<Condition> = start.partitions().map(|id| leader(&start, id)).collect();
     let mut before = start;
-    for Executed { line, position, action } in run.executed() {
+    for Executed { line, position, action, .. } in run.executed() {
         let (state, clusters) = (run.state_at(*position), run.clusters_at(*position));
         let relied_on = role_partitions(run.model(), *line).map(|id| leader(&before, id));
         let mut actions: Vec<Action> =

@@ -10,6 +10,7 @@ use highwater_scenario::own_cluster::ClusterChange;
 use highwater_scenario::settings::Setting;
 use highwater_scenario::sweep::Position;
 use highwater_scenario::{BranchId, Direction, PredictedValue};
+use highwater_trials::comparison::FailureId;
 use highwater_trials::stress::Fault;
 
 use crate::actions::Action;
@@ -103,13 +104,15 @@ pub enum Intent {
     OpenFreePlay,
     /// One of the playground's failures, under the settings that the user has chosen.
     Failure(&'static str),
-    /// A failure under the settings of the table's first column, which can be those of a library scenario.
-    TableFailure(&'static str),
-    /// A failure under the settings that the table compares with. The current ones take their place.
-    ReferenceFailure(&'static str),
+    /// A failure under the settings of the table's own column, which can be those of a library scenario.
+    TableFailure(FailureId),
+    /// A failure in the setup that the table compares with. The present one takes its place.
+    ReferenceFailure(FailureId),
+    /// A failure in the present setup, beside the one that the table compares with.
+    WatchBoth(FailureId),
     /// A failure under the current settings, compared with those before the last change.
-    ClearerFailure(&'static str),
-    /// Compare with the current settings from now on, or with the usual ones again.
+    ClearerFailure(FailureId),
+    /// Compare with the present setup from now on, or with the usual settings again.
     TogglePin,
     /// Another stress test.
     Stress(StressChange),
@@ -249,6 +252,7 @@ impl Intent {
                 | Intent::CompareWith(_)
                 | Intent::Show(Some(Panel::Comparing))
                 | Intent::TableFailure(_)
+                | Intent::WatchBoth(_)
                 | Intent::ReferenceFailure(_)
                 | Intent::Incident(..)
                 | Intent::Act(_)
@@ -264,6 +268,7 @@ impl Intent {
             Intent::OpenFreePlay
                 | Intent::Failure(_)
                 | Intent::TableFailure(_)
+                | Intent::WatchBoth(_)
                 | Intent::Challenge(_)
                 | Intent::ChangeCluster(_)
                 | Intent::Undo

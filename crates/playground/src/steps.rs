@@ -104,7 +104,7 @@ impl Step {
     #[must_use]
     pub fn showing(failure: &FailureScenario, settings: &Settings) -> Option<Step> {
         Step::ALL.into_iter().filter(|step| *step != Step::WhatToSet).find(|it| {
-            it.failure() == failure.name && failure.plays_alike(&it.settings(settings), settings)
+            it.failure() == failure.id.name && failure.plays_alike(&it.settings(settings), settings)
         })
     }
 

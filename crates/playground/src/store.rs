@@ -42,6 +42,7 @@ use highwater_queries::searching::Searching;
 use highwater_scenario::Settings;
 use highwater_scenario::Timeline;
 use highwater_scenario::budget::Exhaustion;
+use highwater_scenario::failures::HEALTHY;
 use highwater_scenario::link::{self, Link, Note};
 use highwater_scenario::model::Scenario;
 use highwater_scenario::settings::Setting;
@@ -125,6 +126,7 @@ pub struct Store {
     runs: Runs,
     derived: Derived,
     visits: visited::Visits,
+    preparation: Option<Box<neighbours::Preparation>>,
     /// Which setting was changed last.
     last_set: Option<Setting>,
     /// The gain and the cost before the last change, if two runs were shown then.
@@ -221,6 +223,7 @@ impl Store {
             runs: Runs::unjudged(opened.timeline),
             derived: Derived::default(),
             visits: visited::Visits::default(),
+            preparation: None,
             invalid_text: None,
             last_set: None,
             earlier_lines: None,
@@ -252,6 +255,7 @@ impl Store {
             undo_stack: undo::UndoStack::default(),
             replaced: None,
         };
+        store.take_pin(&link);
         store.derive();
         store.look_over(&link);
         store.start_at(opened.at);
@@ -290,6 +294,12 @@ impl Store {
     #[must_use]
     pub fn title(&self) -> String {
         let title = self.choices.scenario.title();
+        // A user's cluster has one title, whichever failure it plays.
+        if self.choices.scenario.is_own_cluster()
+            && let Some(failure) = self.shown_failure().filter(|it| it.id.name != HEALTHY)
+        {
+            return failure.title(self.lang);
+        }
         match self.lang.pick(title.korean(), title.english()) {
             _ if *self.choices.scenario.slug() == *link::FREE_PLAY => {
                 Label::FreePlay.text(self.lang)
@@ -352,8 +362,8 @@ impl Store {
         };
         Link {
             text,
-            before: self.before_settings(),
-            before_cluster: self.drawn_before().and_then(|before| before.cluster),
+            before: self.before_setup().map(|it| it.written_beside(&self.choices.scenario)),
+            pinned: self.pinned.as_ref().map(|pinned| pinned.column().written()),
             shown: self.choices.site,
             step: self.shown_step().map(Step::number),
             partition: self.opened.map(|opened| match opened {

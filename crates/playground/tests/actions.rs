@@ -19,7 +19,7 @@ fn each_action_is_offered_where_it_applies_and_replays_in_the_grid() {
     for (label, absent) in [
         ("Pause consumer 1", "Resume consumer 1"),
         ("Resume consumer 1", "Pause consumer 1"),
-        ("Start the consumer in rack b", "Start the consumer in rack c"),
+        ("Start the consumer in zone b", "Start the consumer in zone c"),
         ("Replace the disk of controller 3", "Replace the disk of controller 1"),
     ] {
         let actions = client_menu(run.last(), Lang::En);

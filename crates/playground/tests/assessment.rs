@@ -34,7 +34,7 @@ fn blocked_reads_are_harm_in_every_view() {
     let (before, now) = (play(&scenario, ""), play(&scenario, "min=3&acks=1"));
     let result = compare(&before, &now).unwrap();
     assert!(
-        said(&result).contains("Cost: the minimum blocks reads for 150 s"),
+        said(&result).contains("Cost: the minimum blocks reads until broker 0 returns"),
         "{}",
         said(&result)
     );
@@ -72,10 +72,10 @@ fn an_outage_that_has_not_ended_says_what_it_waits_for() {
     for (lines, settings, expected) in [
         ("stop 2 clean; wait 20s", "min=3", "writes stop until broker 2 returns"),
         ("stop 2 clean; wait 20s", "min=3&acks=1", "blocks reads until broker 2 returns"),
-        ("stop 1,2 clean; wait 20s", "", "until a broker returns"),
-        ("stop 1,2 clean; wait 20s", "min=3", "until 2 brokers return"),
+        ("stop 1,2 clean; wait 20s", "", "until broker 1 or 2 returns"),
+        ("stop 1,2 clean; wait 20s", "min=3", "until brokers 1 and 2 return"),
         ("stop 1,2 clean; wait 20s; stop 0 crash; wait 20s", "min=1", "until broker 0 returns"),
-        ("cut 0 1,2; wait 60s", "", "until enough followers rejoin"),
+        ("cut 0 1,2; wait 60s", "", "until the network is repaired"),
         ("cut 0 producer; wait 20s", "", "until the client reaches the leader"),
     ] {
         let summary = Assessment::of(&own_faults(lines, settings)).summary(En);
@@ -131,7 +131,7 @@ fn the_example_of_a_risk_loses_records_only_under_the_weaker_setting() {
     let examples = Vec::from_iter(risks.filter_map(|risk| Some((risk, risk.example()?.link()))));
     assert_eq!(examples.len(), 8);
     for (risk, link) in examples {
-        let [stronger, weaker] = [link.before.unwrap(), link.settings]
+        let [stronger, weaker] = [link.before.unwrap().settings, link.settings]
             .map(|settings| Assessment::play(&failure(&link.slug), settings).unwrap());
         assert_eq!(Risk::all(&weaker, &stronger), [risk]);
         assert!(

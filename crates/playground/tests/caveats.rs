@@ -54,13 +54,12 @@ fn the_table_names_a_producer_and_brokers_that_its_headings_do_not() {
     let below = |change| {
         let scenarios = FailureResults::scenarios(Some(&cluster(change)));
         let table = play_table(&scenarios, Settings::NONE, baseline(&Settings::NONE)).unwrap();
-        let crash = CellLabel::beside(&table.rows[0].cell, &table.rows[0].reference, En);
+        let crash = CellLabel::in_sentences(&table.rows[0].cell, En);
         (caveats::of_table(&table, En).join(" "), crash.details.join(" "))
     };
     let (text, cell) = below(ClusterChange::Retries(Some(0)));
     assert!(text.contains("(retries=0)") && cell.contains("unknown"), "{text} {cell}");
     assert!(below(ClusterChange::Brokers(1)).0.contains("adds brokers for its 3 replicas"));
-    assert!(below(ClusterChange::Controllers(3, true)).0.contains("did not recover by itself"));
     assert_eq!(below(ClusterChange::Brokers(4)), (String::new(), String::new()));
 }
 

@@ -1,6 +1,7 @@
 //! A change of the cluster or of the producer is compared as a change of a setting is.
 
 use std::fmt::Write;
+use std::rc::Rc;
 
 use expect_test::expect_file;
 use highwater_engine::Node;
@@ -11,7 +12,10 @@ use highwater_playground::intent::Intent;
 use highwater_playground::store::{Notice, Store, Which};
 use highwater_scenario::failures::Failure;
 use highwater_scenario::link::Link;
+use highwater_scenario::model::Scenario;
 use highwater_scenario::own_cluster::{ClusterChange as Change, Load, SiteLayout};
+use highwater_scenario::{Timeline, WrittenSetup};
+use highwater_storyboard::Storyboard;
 
 use crate::intents::{crash, open, set};
 use crate::scripts::result;
@@ -37,10 +41,10 @@ fn headings(store: &Store) -> [String; 2] {
 #[test]
 fn two_racks_are_compared_with_three_in_the_same_failure() {
     let store = two_and_three_racks();
-    assert_eq!(headings(&store), ["2 racks", "3 racks"]);
+    assert_eq!(headings(&store), ["2 zones", "3 zones"]);
     assert_eq!(store.derived().failure, Some(Failure::ZONE_LOST.name));
     assert!(store.moments().unwrap().before_result().len() >= 2);
-    assert!(result(&store).starts_with("Gain: a shorter write outage"), "{}", result(&store));
+    assert!(result(&store).starts_with("Gain: writes resume by themselves"), "{}", result(&store));
     let [before, now] = store.sentences().unwrap();
     assert!(before.contains("no majority (1 of 3") && now.contains("a majority (2 of 3"));
 }
@@ -53,7 +57,7 @@ fn each_picture_has_its_own_racks_and_shows_its_majority() {
         let (run, position) = store.shown(which);
         assert_eq!(run.state_at(position).active_controller().is_some(), has_third_rack);
         let picture = format!("{:?}", store.run_diagram(&scenes, which, 400).draw().picture);
-        assert_eq!(picture.contains("rack c"), has_third_rack, "{which:?}");
+        assert_eq!(picture.contains("zone c"), has_third_rack, "{which:?}");
     }
 }
 
@@ -118,7 +122,7 @@ fn more_consumers_are_compared_in_a_fault_made_by_hand() {
 fn the_run_before_stays_through_settings_and_faults_until_the_cluster_is_back() {
     let mut store = two_and_three_racks();
     store.apply(set("min=1"));
-    assert_eq!(headings(&store), ["2 racks, min ISR 2", "3 racks, min ISR 1"]);
+    assert_eq!(headings(&store), ["2 zones, min ISR 2", "3 zones, min ISR 1"]);
     store.apply(set("min=2"));
     store.apply(Intent::ChangeCluster(TWO_RACKS));
     assert!(store.before_run().is_none() && store.result().is_some());
@@ -126,7 +130,7 @@ fn the_run_before_stays_through_settings_and_faults_until_the_cluster_is_back() 
 
     store.apply(Intent::SeekTime(45_000));
     store.apply(crash(1));
-    assert_eq!(headings(&store), ["2 racks", "3 racks"]);
+    assert_eq!(headings(&store), ["2 zones", "3 zones"]);
     for which in [Which::Before, Which::Now] {
         assert!(!store.runs().run(which).last().brokers()[1].has_process(), "{which:?}");
     }
@@ -139,10 +143,19 @@ fn a_link_opens_both_clusters() {
     assert_eq!((headings(&opened), result(&opened)), (headings(&store), result(&store)));
     assert!(opened.is_held() && opened.notice.is_none());
 
-    let other = open("playground", [Intent::ChangeCluster(Change::Partitions(3))]);
-    let link = Link { before_cluster: Some(other.scenario().clone()), ..store.link() };
+    let link = Link { before: store.link().before, ..Link::read("two-crashes") };
     let opened = open(&link.write(), []);
     assert!(matches!(opened.notice, Some(Notice::BrokenLink(_))) && opened.before_run().is_none());
+}
+
+#[test]
+fn a_figure_of_the_run_has_both_clusters() {
+    let store = two_and_three_racks();
+    let before = WrittenSetup::read(&store.link().before.unwrap().write()).unwrap();
+    let now = Rc::new(Scenario::parse(store.derived().history.as_ref().unwrap()).unwrap());
+    let run = Timeline::run(Rc::clone(&now), *store.overrides()).unwrap();
+    let shared = Storyboard::new(run, Some(before.beside(&now)));
+    assert_eq!(shared.result_sentence(En), store.runs().result_sentence(En));
 }
 
 #[test]
@@ -152,14 +165,32 @@ fn a_cluster_that_cannot_play_the_fault_is_not_compared() {
 }
 
 #[test]
-fn a_change_that_is_not_compared_keeps_the_time() {
-    let store = open("", [Intent::SeekTime(2_000), Intent::ChangeCluster(Change::Mirror(true))]);
-    assert_eq!(store.micros(), 2_000_000);
+fn a_change_before_any_fault_keeps_the_time() {
+    let intents = [Intent::SeekTime(2_000), Intent::ChangeCluster(Change::Mirror(true))];
+    assert_eq!(open("playground", intents).micros(), 2_000_000);
 }
 
 #[test]
-fn other_partitions_keep_the_failure_and_its_result() {
-    let store = changed(&[], "disk-dies", Change::Partitions(3));
-    assert_eq!(store.derived().failure, Some("disk-dies"));
-    assert!(store.is_held() && store.before_run().is_none());
+fn partitions_a_load_and_a_mirror_are_compared_in_both_directions() {
+    let load = Change::Load(Some(Load::MEDIUM));
+    for (added, removed, title) in [
+        (Change::Partitions(3), Change::Partitions(1), "3 partitions"),
+        (load, Change::Load(None), "500 GB"),
+        (Change::Mirror(true), Change::Mirror(false), "mirror"),
+    ] {
+        let stores = [changed(&[], "disk-dies", added), changed(&[added], "disk-dies", removed)];
+        for (store, side) in stores.iter().zip([1, 0]) {
+            assert_eq!(store.derived().failure, Some("disk-dies"));
+            assert!(headings(store)[side].contains(title), "{:?}", headings(store));
+            assert_eq!(store.change().unwrap().comparison.not_comparable, None);
+        }
+        // The run with less to write gains nothing by that.
+        assert!(
+            title == "mirror"
+                || result(&stores[1]).starts_with("Gain: none")
+                || result(&stores[1]).starts_with("No difference"),
+            "{}",
+            result(&stores[1])
+        );
+    }
 }

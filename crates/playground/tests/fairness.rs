@@ -68,7 +68,7 @@ fn the_same_machines_fail_at_the_same_times_and_one_has_the_only_replica() {
 fn labels(text: &str) -> Vec<CellLabel> {
     let (scenarios, own) = (FailureResults::scenarios(None), settings(text));
     let table = play_table(&scenarios, own, baseline(&own)).unwrap();
-    table.rows.iter().map(|row| CellLabel::beside(&row.cell, &row.reference, En)).collect()
+    table.rows.iter().map(|row| CellLabel::in_sentences(&row.cell, En)).collect()
 }
 
 #[test]
@@ -80,7 +80,14 @@ fn one_replica_looks_worse_than_three() {
     // The broker is down for 15 s in the crash, and for longer than `delivery.timeout.ms` in the maintenance.
     assert_eq!(
         [0, 1, 2].map(|row| &*one[row].headline),
-        ["waits 16 s", "everything lost", "stops 151 s"]
+        [
+            "Writes stop until broker 0 returns.",
+            "The whole log is lost.",
+            "Writes stop until broker 0 returns."
+        ]
     );
-    assert_eq!(one[10].headline, "3 lost", "a power cut takes only what is not on disk");
+    assert_eq!(
+        one[10].headline, "3 records are lost.",
+        "a power cut takes only what is not on disk"
+    );
 }

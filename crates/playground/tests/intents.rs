@@ -70,7 +70,7 @@ fn offer(store: &mut Store) -> String {
     fill_cells(store);
     match store.offer() {
         Offer::Step(step) => format!("{step:?}"),
-        Offer::Failure(failure) => failure.name.to_owned(),
+        Offer::Failure(failure) => failure.id.name.to_owned(),
         Offer::Settings(_, name) => name,
         Offer::BreakIt | Offer::SyncedOffsets | Offer::Prevention => String::new(),
     }
@@ -110,7 +110,7 @@ fn there_is_one_picture_before_any_fault_and_an_action_applies_to_both_runs() {
         .map(|picture| picture.to_lowercase().matches("crashed").count());
     assert_eq!(Vec::from_iter(crashes), [2, 2]);
     assert!(
-        result(&store).contains("Cost: writes stop until a broker returns"),
+        result(&store).contains("Cost: writes stop until broker 1 or 2 returns"),
         "{}",
         result(&store)
     );
@@ -255,7 +255,7 @@ fn the_choices_alone_give_the_run_and_undo_returns_to_each_picture() {
                 earlier
                     .iter()
                     .rposition(|seen| *seen == now)
-                    .unwrap_or_else(|| panic!("seed {seed}: {now:?}")),
+                    .unwrap_or_else(|| panic!("seed {seed}: {now:?} is not among {earlier:#?}")),
             );
             undone += 1;
         }

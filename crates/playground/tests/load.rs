@@ -162,7 +162,7 @@ fn a_slowdown_has_a_time_and_a_cause_unless_it_is_brief() {
         texts.push(result(&store));
     }
     expect_test::expect![[r#"
-        Records: nothing is lost. Writes: they wait 10 s, then succeed.
+        Records: nothing is lost. Writes: they wait 10 s, then resume by themselves.
         Gain: acks in 23 ms instead of 220 ms. Cost: 10.7 MB of acknowledged records are lost.
         Records: nothing is lost. Writes: they go on, but an ack takes 27.6 s; writes slow down from 5 MB/s to 91 kB/s for 30 s.
         One batch.size per producer at a time, with a round trip of 600 ms, slows down the writes.

@@ -216,7 +216,12 @@ fn the_time_to_acknowledge_is_compared_apart_from_an_outage() {
 #[test]
 fn advice_names_the_smallest_change_and_its_price() {
     for (slug, settings, change, text) in [
-        ("followers-lag", "min=1", "min.insync.replicas=2", "writes stop for 65 s instead of 57 s"),
+        (
+            "followers-lag",
+            "min=1",
+            "min.insync.replicas=2",
+            "writes stop until the network is repaired",
+        ),
         (
             "followers-lag",
             "min=1&acks=1",
@@ -229,7 +234,7 @@ fn advice_names_the_smallest_change_and_its_price() {
             "stale-replica-returns",
             "unclean=on",
             "unclean.leader.election.enable=false",
-            "no leader for 72 s",
+            "no leader until an in-sync replica returns",
         ),
         ("power-cut", "", "", "avoid this loss"),
         ("leader-crash", "", "", "most of this outage"),

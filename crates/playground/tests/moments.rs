@@ -1,5 +1,6 @@
 //! A result has a cause, and its moments can be read, reached and seen.
 
+use highwater_scenario::Setup;
 use std::fmt::Write;
 use std::rc::Rc;
 
@@ -180,8 +181,9 @@ fn each_moment_of_an_offered_step_stays_long_enough_to_be_read() {
             store.apply(Intent::Tick(TICK_MS));
         }
         assert!(store.is_held());
-        assert_eq!(shown.len(), positions(&store).len());
         assert!(shown.iter().map(|(_, ms)| ms).sum::<u32>() <= 30_000, "{shown:?}");
+        shown.retain(|(text, _)| text.trim() != highwater_messages::moments::awaited(store.lang));
+        assert_eq!(shown.len(), positions(&store).len());
         // The result stays until the user goes on.
         for (text, ms) in &shown[..shown.len() - 1] {
             let words = text.split_whitespace();
@@ -293,17 +295,21 @@ fn a_pause_keeps_the_sentences_and_back_ends_at_the_first_moment() {
 fn a_difference_without_a_cause_says_what_happened_in_each_run() {
     let text = include_str!("../../../scenarios/dual-publish.hw");
     let scenario = Rc::new(Scenario::parse(text).unwrap());
-    let runs = Storyboard::new(play(&scenario, "acks=0"), Settings::read("acks=all").ok());
+    let runs = Storyboard::new(
+        play(&scenario, "acks=0"),
+        Some(Setup::new(&scenario, Settings::read("acks=all").unwrap())),
+    );
     let result = runs.result().unwrap();
     assert!(matches!(result.cause, Cause::Unknown(_)));
     let sentences = runs.sentences(runs.moments().unwrap().list.last().unwrap(), En);
-    expect!["Writes stop for 30 s. | Writes stop for 5 s."].assert_eq(&sentences.join(" | "));
+    expect!["Writes stop for at least 30 s, until the fault is repaired. | The topic can’t take writes for at least 5 s, until the fault is repaired."].assert_eq(&sentences.join(" | "));
 }
 
 #[test]
 fn below_another_partition_a_sentence_names_its_own() {
     let mut store = open("crash-before-copy?kafka=4.4", En);
     store.apply(Intent::ChangeCluster(ClusterChange::Partitions(3)));
+    store.apply(Intent::CloseBefore);
     store.apply(Intent::ToResult);
     let [_, own] = store.sentences().unwrap();
     store.apply(Intent::OpenPartitions(Partitions::One(PartitionId(1))));
@@ -363,11 +369,18 @@ fn an_ignored_setting_does_not_explain_the_gain_of_another() {
 fn a_topic_keeps_its_name_at_the_start_of_a_korean_sentence() {
     let scenario =
         Rc::new(Scenario::parse(include_str!("../../../scenarios/dual-publish.hw")).unwrap());
-    let runs = Storyboard::new(play(&scenario, "outbox=true"), Settings::read("outbox=false").ok());
+    let runs = Storyboard::new(
+        play(&scenario, "outbox=true"),
+        Some(Setup::new(&scenario, Settings::read("outbox=false").unwrap())),
+    );
     let outcome = Statement::Outcome(
         Box::new(runs.result().unwrap().before().unwrap().assessment),
         Measure::OneSided,
     );
-    let moment = RunMoment { position: 0, statements: vec![outcome], record: None, offset: None };
+    let moment = RunMoment {
+        position: 0,
+        statements: vec![outcome],
+        ..runs.moments().unwrap().list[0].now.clone()
+    };
     assert_eq!(moment.sentence(runs.before().unwrap(), Ko), "new 토픽에 b 누락.");
 }

@@ -310,7 +310,7 @@ fn the_menu_names_a_rack_that_the_quorum_depends_on() {
     for (layout, is_named) in [(SiteLayout::Two, true), (SiteLayout::TieBreaker, false)] {
         let run = play(&shaped(&[Change::Sites(layout)]).scenario, Settings::NONE, 0);
         let hint = shape::controller_racks(run.last(), Lang::En).unwrap();
-        assert_eq!(hint.contains("Without rack a"), is_named, "{hint}");
+        assert_eq!(hint.contains("Without zone a"), is_named, "{hint}");
     }
 }
 
@@ -318,7 +318,7 @@ fn label(failure: &str, changes: &[Change], settings: &str) -> (FailureResult, C
     let cluster = shaped(changes).scenario;
     let failure = FailureScenario::new(Failure::named(failure).unwrap(), Some(&cluster));
     let cell = failure.play(&Settings::read(settings).unwrap()).unwrap();
-    (FailureResult::of(&cell), CellLabel::beside(&cell, &cell, Lang::En))
+    (FailureResult::of(&cell), CellLabel::in_sentences(&cell, Lang::En))
 }
 
 #[test]
@@ -332,9 +332,9 @@ fn two_replicas_get_no_credit_for_a_failure_that_needs_three() {
 
 #[test]
 fn a_cell_says_when_the_slow_broker_has_no_replica() {
-    let details = |changes: &[Change]| label("slow-broker", changes, "").1.details;
-    assert_eq!(details(&[Change::Brokers(6)]), ["no replica there"]);
-    assert_eq!(details(&[Change::Brokers(6), Change::Partitions(6)]), ["slow acks"]);
+    let details = |changes: &[Change]| label("slow-broker", changes, "").1.headline;
+    assert_eq!(details(&[Change::Brokers(6)]), "No replica is there.");
+    assert!(details(&[Change::Brokers(6), Change::Partitions(6)]).starts_with("An ack"));
 }
 
 #[test]

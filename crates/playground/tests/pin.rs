@@ -1,96 +1,146 @@
-//! The pinned column of the table of failures keeps its cluster.
+//! Two whole setups in the table of failures.
 
-use highwater_assessment::assessment::Assessment;
-use highwater_messages::Lang::En;
+use std::fmt::Write;
+
+use expect_test::expect_file;
+use highwater_assessment::{html, markdown};
+use highwater_messages::Lang::{En, Ko};
 use highwater_playground::intent::Intent;
 use highwater_playground::store::Store;
-use highwater_scenario::failures::Failure;
+use highwater_protocol::node_ids::NodeIds;
+use highwater_scenario::failures::{Failure, HEALTHY};
 use highwater_scenario::own_cluster::{ClusterChange as Change, Load, SiteLayout};
+use highwater_trials::comparison::FailureId;
+use highwater_trials::table::Cell;
 
-use crate::intents::{fill_cells, open, set};
+use crate::intents::{fill_cells, open, result, set};
 
-fn sites(layout: SiteLayout) -> Intent {
-    Intent::ChangeCluster(Change::Sites(layout))
+fn design(layout: SiteLayout) -> Intent {
+    Intent::ChangeCluster(Change::Design(layout))
 }
 
-fn pinned_on_three_zones() -> Store {
-    open("playground?kafka=4.4", [sites(SiteLayout::Three), Intent::TogglePin])
+/// The table of a first setup, and of a second one that starts as its copy.
+fn compared(first: &[Intent], second: &[Intent]) -> Store {
+    let intents = first.iter().cloned().chain([Intent::TogglePin]).chain(second.iter().cloned());
+    let mut store = open("playground?kafka=4.4", intents);
+    fill_cells(&mut store);
+    store
 }
 
-/// The results in the user's column, and those in the other.
-fn columns(store: &mut Store) -> [Vec<Assessment>; 2] {
+fn three_and_two_zones() -> Store {
+    compared(&[design(SiteLayout::Three)], &[design(SiteLayout::Two)])
+}
+
+fn zone(name: &str) -> FailureId {
+    FailureId { name: Failure::ZONE_LOST.name, zone: Some(name.into()) }
+}
+
+/// The cells of a column, without those for the other one's zones.
+fn cells(store: &mut Store, column: usize) -> Vec<Cell> {
     fill_cells(store);
-    let table = store.comparison(store.reference()).unwrap();
-    table.rows.iter().map(|row| (row.cell, row.reference)).collect::<(Vec<_>, Vec<_>)>().into()
+    let cells = store.table().rows.into_iter().map(|row| row.cells[column]);
+    cells.filter(|cell| *cell != Cell::NoSuchZone).collect()
 }
 
-fn titles(store: &Store) -> [String; 2] {
-    let (own, reference) = (store.own_column(), store.reference());
-    [own.title(reference, En), reference.title(own, En)]
-}
-
-fn gain_and_cost(store: &mut Store) -> String {
-    fill_cells(store);
-    store.comparison(store.reference()).unwrap().gain_and_cost(En).join(" ")
+fn document(store: &Store) -> String {
+    markdown::write(&store.table().document(None, En))
 }
 
 #[test]
-fn no_change_of_the_present_setup_changes_the_pinned_results() {
-    let mut store = pinned_on_three_zones();
-    let [pinned, _] = columns(&mut store);
-    let changes = [
-        Change::Sites(SiteLayout::Two),
-        Change::Brokers(5),
-        Change::Controllers(1, true),
-        Change::Partitions(3),
-        Change::Retries(Some(0)),
-        Change::Load(Some(Load::MEDIUM)),
-    ];
-    for change in changes {
-        store.apply(Intent::ChangeCluster(change));
-        let [own, reference] = columns(&mut store);
-        assert!(reference == pinned && own != pinned, "{change:?}");
+fn two_zones_stop_where_three_go_on() {
+    let store = three_and_two_zones();
+    let table = store.table();
+    assert_eq!(
+        table.main_differences(En)[0],
+        "A keeps writing when any zone fails. B stops if zone a fails."
+    );
+    assert_eq!(table.heading(1, En).zones, ["a ■■ ◆◆", "b ■■ ◆"]);
+    assert_eq!(table.differing_and_alike().0[0].failure.id, zone("a"));
+    let linked = |lang| table.document(Some("https://example.org/#a_b".to_owned()), lang);
+    expect_file!["designs.md"]
+        .assert_eq(&[En, Ko].map(|lang| markdown::write(&linked(lang))).join("\n"));
+    assert!(
+        html::render(&linked(En), &NodeIds::default())
+            .contains("Writes stop until zone a returns.")
+    );
+}
+
+#[test]
+fn the_main_differences_of_designs() {
+    let [three, two, tie_breaker] =
+        [SiteLayout::Three, SiteLayout::Two, SiteLayout::TieBreaker].map(design);
+    let change = Intent::ChangeCluster;
+    let mut text = String::new();
+    for (first, second) in [
+        (vec![two.clone()], vec![tie_breaker.clone()]),
+        (vec![three.clone()], vec![tie_breaker.clone()]),
+        (vec![tie_breaker.clone()], vec![set("min=3")]),
+        (vec![two.clone()], vec![set("rf=2")]),
+        (vec![], vec![three.clone()]),
+        (vec![three.clone()], vec![set("acks=1")]),
+        (vec![three.clone()], vec![set("min=1")]),
+        (vec![three.clone()], vec![set("min=4")]),
+        (vec![three.clone()], vec![change(Change::Load(Some(Load::MEDIUM)))]),
+        (vec![three.clone()], vec![change(Change::Partitions(3))]),
+        (vec![three.clone()], vec![change(Change::Mirror(true))]),
+        (vec![three], vec![]),
+    ] {
+        let store = compared(&first, &second);
+        let (table, titles) =
+            (store.table(), [0, 1].map(|it| store.table().heading(it, En).differences));
+        writeln!(text, "{}\n  {}", titles.join(" | "), table.main_differences(En).join("\n  "))
+            .unwrap();
+    }
+    expect_file!["designs.txt"].assert_eq(&text);
+}
+
+#[test]
+fn a_setup_keeps_its_column_while_either_is_edited() {
+    let mut store = three_and_two_zones();
+    let shown = document(&store);
+    store.apply(Intent::ReferenceFailure(zone("c")));
+    assert_eq!((store.edited_column(), store.scenario().config().racks.len()), (0, 3));
+    assert_eq!(store.shown_failure().unwrap().id, zone("c"));
+    assert!(store.table().is_complete(), "no run is played again");
+    assert_eq!(document(&store), shown);
+
+    for (intent, column) in [(Intent::Undo, 1), (Intent::Redo, 0)] {
+        store.apply(intent);
+        fill_cells(&mut store);
+        assert_eq!((store.edited_column(), document(&store)), (column, shown.clone()));
+    }
+    let second = cells(&mut store, 1);
+    store.apply(set("min=3"));
+    assert_eq!(cells(&mut store, 1), second);
+}
+
+#[test]
+fn a_link_opens_the_table_with_both_setups() {
+    let mut store = three_and_two_zones();
+    let shown = document(&store);
+    let address = store.link().write();
+    store.apply(Intent::ReferenceFailure(HEALTHY.into()));
+    for link in [address, store.table().link().write()] {
+        let mut opened = open(&link, []);
+        fill_cells(&mut opened);
+        assert!(opened.has_drawer() && opened.notice.is_none());
+        assert_eq!(document(&opened), shown);
     }
 }
 
 #[test]
-fn four_replicas_on_two_zones_cost_a_longer_outage_than_three_on_three() {
-    let mut store = pinned_on_three_zones();
-    store.apply(set("rf=4"));
-    store.apply(sites(SiteLayout::Two));
-    assert_eq!(titles(&store), ["4 brokers, 2 racks, RF 4", "3 brokers, 3 racks, RF 3"]);
-    let sentence = gain_and_cost(&mut store);
-    let (_, cost) = sentence.split_once("Cost").unwrap();
-    assert!(cost.contains("longer write outage"), "{sentence}");
+fn a_row_plays_in_both_setups() {
+    let mut store = three_and_two_zones();
+    store.apply(Intent::WatchBoth(zone("a")));
+    assert_eq!(store.title(), "Zone a fails");
+    assert!(
+        result(&store).contains("Cost: writes stop until zone a returns (before"),
+        "{}",
+        result(&store)
+    );
 
-    let mut rows = store.own_column().failures.iter().zip(store.reference().failures);
-    let (own, pinned) = rows.find(|(it, _)| it.name == Failure::ZONE_LOST.name).unwrap();
-    assert_eq!(own.title_beside(pinned, En), "One zone is lost");
-}
-
-#[test]
-fn watching_a_pinned_failure_swaps_the_two_setups() {
-    let mut store = pinned_on_three_zones();
-    store.apply(sites(SiteLayout::Two));
-    let [own, pinned] = columns(&mut store);
-    store.apply(Intent::ReferenceFailure(Failure::ZONE_LOST.name));
-    assert_eq!(store.scenario().config().racks.len(), 3);
-    assert_eq!(store.derived().failure, Some(Failure::ZONE_LOST.name));
-    assert_eq!(titles(&store), ["3 racks", "2 racks"]);
-    assert!(store.comparison(store.reference()).is_some(), "no run is played again");
-    assert!(columns(&mut store) == [pinned, own]);
-}
-
-#[test]
-fn a_column_gains_nothing_by_having_less_to_write() {
-    for (change, title) in [
-        (Change::Load(Some(Load::MEDIUM)), "no load"),
-        (Change::Partitions(3), "1 partition"),
-        (Change::Mirror(true), "no mirror"),
-    ] {
-        let mut store = pinned_on_three_zones();
-        store.apply(Intent::ChangeCluster(change));
-        assert!(titles(&store)[1].contains(title), "{:?}", titles(&store));
-        assert!(gain_and_cost(&mut store).ends_with("their amounts are not compared."));
+    store.apply(Intent::WatchBoth(zone("b")));
+    for run in [store.before_run().unwrap(), store.timeline()] {
+        assert!(run.model().to_string().contains("stop rack:b"));
     }
 }

@@ -157,10 +157,16 @@ fn the_steps_show_a_gain_and_a_cost_of_each_setting_and_end_at_what_to_set() {
         ("acks in 25 ms instead of 45 ms", "1 acknowledged record is lost (#E)"),
         ("less storage (1×", "everything"),
         ("less storage (2×", "writes fail"),
-        ("a shorter write outage, 14 s instead of 20 s", "8 acknowledged records are lost"),
+        (
+            "a shorter write outage, which begins only at a later fault",
+            "8 acknowledged records are lost",
+        ),
         ("nothing is lost", "writes stop"),
         ("none", "writes fail"),
-        ("a shorter write outage, 28 s instead of 86 s", "20 acknowledged records are lost"),
+        (
+            "a shorter write outage, which does not last until broker 0 returns",
+            "20 acknowledged records are lost",
+        ),
     ] {
         let (failure, settings) = (named(step.failure()), step.settings(&latest));
         let now = Timeline::run(Rc::clone(&failure.scenario), settings).unwrap();
@@ -269,7 +275,7 @@ fn an_outage_is_said_to_last_until_a_restart_only_if_a_later_restart_prolongs_it
         let [run, later] = [&failure("crash-mid-write"), &later].map(|it| play(it, settings));
         let is_prolonged = later.outcome().without_writes > run.outcome().without_writes + 20_000;
         assert_eq!(
-            said(&RunResult::of(&run).unwrap()).contains("until a broker returns"),
+            said(&RunResult::of(&run).unwrap()).contains("until broker"),
             is_prolonged,
             "{settings}"
         );
@@ -315,7 +321,7 @@ fn the_brokers_of_an_opened_partition_stay_in_their_racks() {
         assert_eq!(scene.brokers.len(), 3);
         for broker in &scene.brokers {
             let rack = ["a", "b", "c"][usize::from(broker.id) % 3];
-            assert!(said.contains(&format!("Broker {}, rack {rack}", broker.id)), "{said}");
+            assert!(said.contains(&format!("Broker {}, zone {rack}", broker.id)), "{said}");
         }
     }
 }
@@ -324,10 +330,10 @@ fn the_brokers_of_an_opened_partition_stay_in_their_racks() {
 fn writing_on_with_one_replica_is_a_cost() {
     let text = |settings| own_faults("stop followers crash", settings).unwrap();
     assert!(text("min=1").ends_with("Cost: new records have only one copy"));
-    assert!(text("acks=1").contains("until a broker returns. Risk: "));
+    assert!(text("acks=1").contains("until broker 1 or 2 returns. Risk: "));
     let both = own_faults("stop 0,1 crash", "acks=1").unwrap();
     assert!(
-        both.contains("until a broker returns") && both.ends_with("can lose a record"),
+        both.contains("until broker 0 or 1 returns") && both.ends_with("can lose a record"),
         "{both}"
     );
 }
@@ -367,7 +373,7 @@ fn outages_of_equal_length_differ_by_their_partitions() {
         "{}",
         said(&result)
     );
-    assert_eq!(result.partition().map(|it| it.0), Some(1));
+    assert_eq!(result.now.subject.partition.0, 1);
     assert_eq!(write_state(&now, result.now.position, En).unwrap().lead, "4 of 6 stopped");
 }
 
@@ -387,7 +393,7 @@ fn records_that_wait_for_the_minimum_are_a_cost_without_acks_all() {
     let [low, high] = ["rf=4&min=2&acks=1", "rf=4&min=4&acks=1"].map(|it| play(&scenario, it));
     for result in [compare(&low, &high), RunResult::of(&high)] {
         let text = said(&result.unwrap());
-        assert!(text.contains("reads stop for 31 s, 2"), "{text}");
+        assert!(text.contains("reads stop until brokers 0 and 1 return"), "{text}");
     }
 }
 

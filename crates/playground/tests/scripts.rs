@@ -219,10 +219,14 @@ fn two_runs_that_agree_share_one_sentence() {
 
 #[test]
 fn the_result_of_a_loss_rests_on_the_isr_that_its_sentence_names() {
-    for step in [Step::MinimumOne, Step::Unclean] {
+    for (step, cause, isr) in
+        [(Step::MinimumOne, "with 1 in sync", 1), (Step::Unclean, "An unclean election", 2)]
+    {
         let store = open("playground?kafka=4.4", [Intent::TakeStep(step)]);
         let (run, position) = store.shown(Which::Now);
-        assert_eq!(run.state_at(position).registration(PartitionId(0)).unwrap().isr.len(), 1);
+        let sentence = &store.sentences().unwrap()[1];
+        assert!(sentence.contains(cause), "{sentence}");
+        assert_eq!(run.state_at(position).registration(PartitionId(0)).unwrap().isr.len(), isr);
         assert!(store.is_held() && store.result().unwrap().now.record.as_ref().unwrap().is_lost);
     }
 }

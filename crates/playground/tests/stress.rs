@@ -2,10 +2,14 @@
 
 use std::rc::Rc;
 
+use highwater_protocol::KafkaVersion;
 use highwater_scenario::Settings;
 use highwater_scenario::Timeline;
 use highwater_scenario::model::Scenario;
 use highwater_scenario::sweep::Position;
+use highwater_storyboard::Storyboard;
+use highwater_storyboard::cause::Cause;
+use highwater_test_support::{in_turn, load_seeds};
 use highwater_trials::stress::{Estimate, Fault, Incidents, Mix, Trial, play};
 
 fn at(rf: u8, min_isr: u8, unclean: bool) -> Position {
@@ -102,4 +106,24 @@ mod large {
         let [one, two, four, min_1, min_2, unclean] = losses;
         assert!(one > two && two > four && min_1 > min_2 && unclean > min_1, "{losses:?}");
     }
+}
+
+#[test]
+fn at_most_one_in_twenty_losses_has_no_cause() {
+    let (incidents, mut losses, mut unexplained) = (Incidents::default(), 0, Vec::new());
+    for number in load_seeds(140) {
+        let scenario = Rc::new(incidents.scenario(number as u32 + 1));
+        for position in in_turn(number as usize, 5, Position::all()) {
+            let settings = position.apply(&scenario, &Settings::of_kafka(KafkaVersion::latest()));
+            if Timeline::run_to_end(Rc::clone(&scenario), settings).unwrap().outcome().lost > 0 {
+                let run = Timeline::run(Rc::clone(&scenario), settings).unwrap();
+                losses += 1;
+                if Storyboard::new(run, None).cause().and_then(Cause::question).is_none() {
+                    unexplained.push((number + 1, settings.write()));
+                }
+            }
+        }
+    }
+    println!("{} of {losses} losses have no cause", unexplained.len());
+    assert!(losses > 0 && 20 * unexplained.len() <= losses, "of {losses}: {unexplained:?}");
 }

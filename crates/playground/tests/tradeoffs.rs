@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use highwater_assessment::assessment::Assessment;
+use highwater_assessment::assessment::{Assessment, Measure};
 use highwater_assessment::comparison::Comparison;
 use highwater_engine::{Fact, PartitionId};
 use highwater_messages::Lang;
@@ -10,6 +10,7 @@ use highwater_playground::charts::{self, Charts};
 use highwater_playground::costs::Costs;
 use highwater_scenario::Settings;
 use highwater_scenario::failures::Failure;
+use highwater_scenario::model::Scenario;
 use highwater_scenario::{RunOutcome, Timeline};
 use highwater_storyboard::label::CellLabel;
 use highwater_trials::comparison::{
@@ -154,34 +155,35 @@ fn a_failure_that_does_not_apply_is_neither_survived_nor_a_gain() {
 }
 
 #[test]
-fn a_loss_that_is_avoided_by_waiting_shows_both() {
-    let [one, two] = ["min=1", "min=2"].map(|min| cell("last-copy-dies", min));
-    let (waits, loses) =
-        (CellLabel::beside(&two, &one, Lang::En), CellLabel::beside(&one, &two, Lang::En));
+fn a_cell_has_its_loss_and_says_how_its_outage_ends() {
+    let text = |name, settings| CellLabel::in_sentences(&cell(name, settings), Lang::En).text();
+    for (settings, expected) in [
+        ("min=1", "Writes resume by themselves after 10 s."),
+        ("min=3", "Writes stop until broker 0 returns."),
+        ("rf=1&min=1", "Writes stop until broker 0 returns."),
+        ("acks=1", "1 record is lost. Writes resume by themselves after 10 s."),
+    ] {
+        assert_eq!(text("crash-mid-write", settings), expected);
+    }
+    assert!(text("two-brokers-crash", "").starts_with("Writes stop until broker 0 or 1 returns."));
     assert!(
-        waits.headline.ends_with(" s") && waits.details == ["until a replica is back", "0 lost"],
-        "{waits:?}"
+        text("leader-isolated", "min=3").starts_with("Writes stop until the network is repaired.")
     );
-    assert!(loses.headline.ends_with(" lost") && loses.details[0].ends_with(" s"), "{loses:?}");
-
-    // An outage that is the same on both sides is not left out beside the loss.
-    let [one, all] = ["acks=1", ""].map(|acks| cell("crash-mid-write", acks));
-    assert_eq!(CellLabel::beside(&one, &all, Lang::En).details, ["10 s"]);
 }
 
 #[test]
-fn an_outage_that_ends_only_with_a_restart_says_so() {
-    let label = |settings| {
-        CellLabel::beside(
-            &cell("crash-mid-write", settings),
-            &cell("crash-mid-write", ""),
-            Lang::En,
-        )
-    };
-    for settings in ["min=3", "rf=1&min=1"] {
-        assert_eq!(label(settings).details[0], "until a replica is back", "{settings}");
-    }
-    assert_eq!(label("min=1").details, [""; 0], "an election ends this outage");
+fn a_quick_repair_is_no_gain() {
+    let text = Failure::COMPARED[0].text().replacen("wait 15s", "wait 2s", 1);
+    let scenario = Rc::new(Scenario::parse(&text).unwrap());
+    let [three, one] =
+        ["", "rf=1&min=1"].map(|it| Assessment::play(&scenario, settings(it)).unwrap());
+    assert!(Comparison::new(&three, &one).costs().contains(&Measure::WithoutWrites));
+    let sentence = Comparison::new(&three, &one).describe(
+        Measure::WithoutWrites,
+        Default::default(),
+        Lang::En,
+    );
+    assert!(sentence.starts_with("writes stop until broker 0 returns (before: "), "{sentence}");
 }
 
 #[test]
@@ -190,7 +192,7 @@ fn a_change_that_makes_no_difference_leads_to_a_failure_where_it_does() {
     let clearer = |name, text| {
         let found = compare(&scenarios, text)
             .clearer_failure(&Comparison::new(&cell(name, ""), &cell(name, text)));
-        found.map(|failure| failure.name)
+        found.map(|failure| failure.id.name)
     };
     assert_eq!(clearer("crash-mid-write", "unclean=on"), Some("stale-and-empty-return"));
     assert_eq!(clearer("playground", "rf=2"), Some("first-two-disks-die"));

@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use highwater_assessment::assessment::{Assessment, Setup};
+use highwater_assessment::assessment::{Assessment, SetupSummary};
 use highwater_scenario::model::Scenario;
 use highwater_scenario::sweep::Position;
 use highwater_scenario::{Settings, Timeline, library};
@@ -19,7 +19,7 @@ fn reused_runs(scenario: Scenario, base: &str, sizes: &[(u8, u8)]) -> usize {
         let reused = play(clean);
         if reused.is_same_with_unclean_election(&unclean) {
             let (played, mut assessment) = (play(unclean), Assessment::of(&reused));
-            assessment.setup = Setup::of(&reused, &unclean);
+            assessment.setup = SetupSummary::of(&reused, &unclean);
             assert_eq!(
                 (reused.fingerprint(), assessment),
                 (played.fingerprint(), Assessment::of(&played)),

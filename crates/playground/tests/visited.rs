@@ -101,6 +101,9 @@ fn a_prepared_neighbour_shows_what_a_replay_shows() {
             let mut prepared = 0;
             while store.has_unprepared_neighbour() {
                 store.prepare_neighbour();
+                while store.is_preparing_neighbour() {
+                    store.prepare_neighbour();
+                }
                 prepared += 1;
                 assert!(prepared <= 4, "two sliders have at most four neighbours");
             }

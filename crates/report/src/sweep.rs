@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use highwater_assessment::assessment::{Assessment, Setup};
+use highwater_assessment::assessment::{Assessment, SetupSummary};
 use highwater_engine::start::ConfigError;
 use highwater_scenario::RunOutcome;
 use highwater_scenario::model::Scenario;
@@ -74,7 +74,7 @@ pub fn sweep_with_progress<'a>(
         let script = json::script(run.script_end(), scenario);
         let outcome = run.outcome();
         let mut assessment = Assessment::with_outcome(&run, outcome);
-        assessment.setup = Setup::of(&run, &settings);
+        assessment.setup = SetupSummary::of(&run, &settings);
         positions.push(SweepRow { at, script, outcome, assessment, deviations });
         previous = Some(run);
     }

@@ -1,5 +1,7 @@
 //! When a cluster served its clients. This is noted while a run is recorded, so reading it needs no replay.
 
+mod repair;
+
 use std::ops::Range;
 
 use highwater_engine::Cluster;
@@ -8,10 +10,10 @@ use highwater_engine::group_status::GroupStatus;
 use highwater_engine::read_obstacle::ReadObstacle;
 use highwater_protocol::lag::Millis;
 use highwater_protocol::produce::Acks;
-use highwater_protocol::quorum::is_majority;
 use serde::{Deserialize, Serialize};
 
 use crate::outcome::{lacks_leader, user_partitions};
+pub use repair::Repair;
 
 /// The state of the least available partition, as the producer experiences it.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -60,8 +62,10 @@ pub struct Service {
     pub stopped_partitions: u32,
     /// Whether a leader that is alone in its ISR acknowledges writes.
     pub writes_one_copy: bool,
-    /// Whether a partition is stopped while no majority of the controllers is running.
-    pub lacks_quorum: bool,
+    /// What has to return before the outage of writes can end.
+    pub write_repair: Option<Repair>,
+    /// The same for reads.
+    pub read_repair: Option<Repair>,
 }
 
 impl Service {
@@ -76,20 +80,22 @@ impl Service {
 struct Writes {
     stopped_partitions: u32,
     has_one_copy: bool,
+    repair: Option<Repair>,
 }
 
 impl Writes {
     fn of(cluster: &Cluster, acks: Acks) -> Writes {
-        let mut writes = Writes::default();
+        let (mut writes, mut stopped) = (Writes::default(), Vec::new());
         for id in user_partitions(cluster) {
             if cluster.serves_producer(id, acks) {
                 writes.has_one_copy |=
                     cluster.registration(id).is_some_and(|state| state.isr.len() == 1);
             } else {
-                writes.stopped_partitions += 1;
+                stopped.push(id);
             }
         }
-        writes
+        let repair = Repair::of(cluster, &stopped, acks);
+        Writes { stopped_partitions: stopped.len() as u32, repair, ..writes }
     }
 }
 
@@ -103,7 +109,6 @@ pub(crate) struct Status {
     is_below_minimum: bool,
     /// Whether a leader accepts writes without `acks=all`, and can't commit them.
     cannot_commit: bool,
-    lacks_quorum: bool,
     pub(crate) is_rebalancing: bool,
 }
 
@@ -128,7 +133,6 @@ impl Status {
                 && user_partitions(cluster).any(|id| cluster.is_below_minimum(id)),
             cannot_commit: is_stopped
                 && user_partitions(cluster).any(|id| cluster.cannot_commit(id)),
-            lacks_quorum: is_stopped && lacks_quorum(cluster),
             is_rebalancing: cluster.groups().any(GroupStatus::is_rebalancing),
         }
     }
@@ -166,7 +170,12 @@ impl Status {
             read_outage,
             stopped_partitions: writes.stopped_partitions,
             writes_one_copy: writes.has_one_copy,
-            lacks_quorum: self.lacks_quorum,
+            write_repair: writes.repair,
+            read_repair: match self.read_obstacle {
+                Some(ReadObstacle::NoLeader) => self.with_leader_ack.repair,
+                Some(ReadObstacle::NothingCommitted) => self.with_acks_all.repair,
+                _ => None,
+            },
         }
     }
 
@@ -177,11 +186,6 @@ impl Status {
             Some(_) => Availability::Blocked,
         }
     }
-}
-
-fn lacks_quorum(cluster: &Cluster) -> bool {
-    let running = cluster.voters().iter().filter(|voter| voter.is_up).count();
-    !cluster.voters().is_empty() && !is_majority(running, cluster.config().controllers.voters())
 }
 
 /// Joins consecutive periods that have the same value.

@@ -59,6 +59,8 @@ pub enum Detail {
     Metric(&'static str),
     /// The run's result as the last scene, also if the script has captions.
     Result,
+    /// The side of the contrast on which the figure opens, from 0.
+    Side(u8),
 }
 
 impl Detail {
@@ -75,6 +77,8 @@ impl Detail {
         ("effects", Detail::Effects),
         ("describe", Detail::Describe),
         ("result", Detail::Result),
+        ("first-side", Detail::Side(0)),
+        ("second-side", Detail::Side(1)),
         metric("UnderReplicatedPartitions"),
         metric("UnderMinIsrPartitionCount"),
         metric("AtMinIsrPartitionCount"),
@@ -94,6 +98,7 @@ impl Detail {
                 | Detail::Describe
                 | Detail::Metric(_)
                 | Detail::Result
+                | Detail::Side(_)
         )
     }
 }

@@ -2,6 +2,8 @@
 
 use std::sync::OnceLock;
 
+use highwater_protocol::control::RackId;
+
 use crate::model::Scenario;
 use crate::roles::{BrokerRef, placement};
 use crate::script::Action;
@@ -143,6 +145,12 @@ impl Failure {
     /// A cluster without racks is given those of the failure's file.
     #[must_use]
     pub fn on(self, cluster: &Scenario) -> Scenario {
+        self.in_zone(cluster, None)
+    }
+
+    /// The same with the zone that fails, if that is to be another one.
+    #[must_use]
+    pub fn in_zone(self, cluster: &Scenario, zone: Option<RackId>) -> Scenario {
         let mut own = self.scenario();
         let mut cluster = Scenario { controls: own.controls.clone(), ..cluster.clone() };
         if cluster.config.racks.is_empty() {
@@ -153,7 +161,7 @@ impl Failure {
         } else {
             cluster.config.brokers.first().copied()
         };
-        let zone = first.and_then(|id| cluster.config.rack_of_broker(id));
+        let zone = zone.or_else(|| cluster.config.rack_of_broker(first?));
 
         for statement in &mut own.script {
             if let Action::Template(template) = &mut statement.action {
@@ -164,7 +172,7 @@ impl Failure {
                 }
             }
         }
-        cluster.with_script_of(&own)
+        cluster.with_faults_of(&own)
     }
 }
 

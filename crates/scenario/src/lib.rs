@@ -50,6 +50,7 @@ pub mod roles;
 pub mod run;
 pub mod script;
 pub mod settings;
+mod setup;
 pub mod sweep;
 pub mod timeline;
 mod timings;
@@ -67,5 +68,7 @@ pub use run::{Expectation, Held, ScriptEnd};
 pub use script::{Action, Text, TopicSetup};
 pub use settings::Settings;
 #[doc(hidden)]
-pub use timeline::Place;
+pub use setup::{Setup, WrittenSetup};
 pub use timeline::{Direction, Timeline};
+#[doc(hidden)]
+pub use timeline::{Place, pending::PendingRun};

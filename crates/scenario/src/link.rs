@@ -38,6 +38,7 @@ pub use actions::{USER_ACTIONS_MAX, repeat};
 use crate::model::Scenario;
 use crate::settings::Setting;
 use crate::settings::Settings;
+use crate::setup::WrittenSetup;
 use crate::timeline::{Place, Timeline};
 
 /// The name of the run without a script.
@@ -56,10 +57,10 @@ pub struct Link {
     pub slug: String,
     /// The settings.
     pub settings: Settings,
-    /// The settings of a second run, which is shown as "Before".
-    pub before: Option<Settings>,
-    /// A scenario with the cluster of that run, if the cluster differs too.
-    pub before_cluster: Option<Rc<Scenario>>,
+    /// The setup of a second run, which is shown as "Before".
+    pub before: Option<WrittenSetup>,
+    /// The setup that the table of failures compares with.
+    pub pinned: Option<WrittenSetup>,
     /// The selected cluster of a pair.
     pub shown: Option<Site>,
     /// The number of the playground's step that the run belongs to.
@@ -170,14 +171,14 @@ impl Link {
                 Err(note) => self.notes.push(note),
             },
             "do" if self.actions.is_empty() => self.actions = value.into(),
-            "before" if self.before.is_none() => match Settings::read(&value.replace(',', "&")) {
-                Ok(before) => self.before = Some(before),
-                Err(_) => return false,
-            },
-            "before-cluster" if self.before_cluster.is_none() => {
-                let text = compression::expand(value).unwrap_or_default();
-                self.before_cluster = Scenario::parse(&text).ok().map(Rc::new);
-                return self.before_cluster.is_some();
+            "before" | "pin" => {
+                let setup = if key == "pin" { &mut self.pinned } else { &mut self.before };
+                let read = WrittenSetup::read(value).ok().filter(|_| setup.is_none());
+                return read.map(|read| setup.insert(read)).is_some();
+            }
+            // Stored links have the cluster of that setup under a key of its own.
+            "before-cluster" => {
+                return self.before.as_mut().is_some_and(|before| before.take_cluster(value));
             }
             "show" if self.shown.is_none() => {
                 self.shown = Site::ALL.into_iter().find(|it| it.name() == value);
@@ -212,9 +213,8 @@ impl Link {
 
     fn write_with(&self, text: Option<&str>) -> String {
         let mut pairs = self.settings.pairs();
-        pairs.extend(self.before.map(|it| ("before", it.write().replace('&', ","))));
-        if let Some(cluster) = &self.before_cluster {
-            pairs.push(("before-cluster", compression::compress(&cluster.to_string())));
+        for (key, setup) in [("before", &self.before), ("pin", &self.pinned)] {
+            pairs.extend(setup.as_ref().map(|setup| (key, setup.write().replace('&', ","))));
         }
         pairs.extend(self.shown.map(|it| ("show", it.name().to_owned())));
         pairs.extend(self.step.map(|number| ("step", number.to_string())));
@@ -261,23 +261,21 @@ impl Link {
         let note = repeat(&mut timeline, &self.actions);
         let position = self.at.map_or(0, |at| timeline.reach(at));
         self.settings = self.settings.over(timeline.settings());
-        let is_comparable = |cluster: &Scenario| {
-            self.before.is_some()
-                && timeline.is_live()
-                && cluster.has_comparable_cluster(timeline.model())
+        let cannot_start = |setup: &mut WrittenSetup| {
+            let setup = setup.beside(timeline.model());
+            setup.settings.checked_kafka(&setup.scenario).is_err()
         };
-        if self.before_cluster.as_deref().is_some_and(|cluster| !is_comparable(cluster)) {
-            self.before_cluster = None;
-            self.notes.push(Note::left_out("before-cluster"));
-        }
-        let cluster = self.before_cluster.as_ref().unwrap_or(timeline.model());
         // An action has a position in only one run, so two runs have their actions in their text.
-        let is_unfit = |before: &mut Settings| {
-            !timeline.follows_script() || note.is_some() || before.checked_kafka(cluster).is_err()
+        let is_unfit = |before: &mut WrittenSetup| {
+            !timeline.follows_script()
+                || note.is_some()
+                || before.cluster.is_some() && !timeline.model().has_changeable_cluster()
+                || cannot_start(before)
         };
-        if let Some(before) = self.before.take_if(is_unfit) {
-            self.before_cluster = None;
-            self.notes.push(Note::left_out(&format!("before={}", before.write())));
+        let unfit =
+            [("before", self.before.take_if(is_unfit)), ("pin", self.pinned.take_if(cannot_start))];
+        for (key, setup) in unfit {
+            self.notes.extend(setup.map(|it| Note::left_out(&format!("{key}={}", it.write()))));
         }
         self.notes.extend(note);
         // A place that Highwater wrote is not reported, because a corrected run may end a little sooner.
@@ -385,7 +383,8 @@ mod tests {
     fn a_second_run_is_read_as_it_was_written() {
         for before in ["", "kafka=4.4&rf=2&unclean=on"] {
             let link = Link {
-                before: Some(Settings::read(before).unwrap()),
+                before: Some(WrittenSetup::read(before).unwrap()),
+                pinned: Some(WrittenSetup::read(before).unwrap()),
                 ..Link::read("disk-dies?acks=1")
             };
             assert_eq!(Link::read(&link.write()), link);

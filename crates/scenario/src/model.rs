@@ -137,7 +137,7 @@ impl Scenario {
         /// What a figure adds to its picture.
         details: &[Detail] = &it.details;
         /// Whether `show` names something that takes room in the picture.
-        adds_to_picture: bool = it.details.iter().any(|detail| *detail != Detail::Result);
+        adds_to_picture: bool = it.details.iter().any(|detail| !matches!(detail, Detail::Result | Detail::Side(_)));
         /// Whether a figure ends with the result, whatever captions the script has.
         shows_result: bool = it.details.contains(&Detail::Result);
         /// Whether it has a `moment` statement.

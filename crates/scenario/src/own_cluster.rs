@@ -44,6 +44,8 @@ pub enum ClusterChange {
     Consumers(u8),
     /// The racks.
     Sites(SiteLayout),
+    /// The racks, with the brokers, the replication factor and the minimum that are usual for them.
+    Design(SiteLayout),
     /// The delay between racks, in ms.
     RackDelay(Millis),
     /// The number of voters, and whether they run in the brokers' processes. With 0, the controller can't fail.
@@ -85,14 +87,17 @@ impl Scenario {
     /// Whether its cluster can be changed. The script of any other scenario is written for the cluster that it has.
     #[must_use]
     pub fn has_changeable_cluster(&self) -> bool {
-        let is_own = self.is_own_cluster || Failure::named(&self.slug).is_some();
         let others = self.topics.iter().skip(1);
-        is_own
+        self.fits_any_cluster()
             && (self.config.preloads.is_empty() || Load::of(self).is_some())
             && self.topics.first().is_some_and(|topic| *topic.name != *OFFSETS_TOPIC)
             && others
                 .into_iter()
                 .all(|topic| *topic.name == *OFFSETS_TOPIC || topic.is_created_later())
+    }
+
+    fn fits_any_cluster(&self) -> bool {
+        self.is_own_cluster || Failure::named(&self.slug).is_some()
     }
 
     /// The same script on a changed cluster, which has the brokers and the release of these settings. Without a change,
@@ -141,6 +146,11 @@ impl Scenario {
                 new.config.group.get_or_insert_with(default_group).consumers = count;
             }
             Some(ClusterChange::Sites(layout)) => layout.apply(&mut new),
+            Some(ClusterChange::Design(layout)) => {
+                layout.apply(&mut new);
+                settings =
+                    layout.usual_settings(&settings, settings.config(self).brokers.len() as u8);
+            }
             Some(ClusterChange::RackDelay(ms)) => new.config.rack_delay = ms,
             Some(ClusterChange::Controllers(count, is_combined)) => {
                 new.set_controllers(count, is_combined);
@@ -198,7 +208,9 @@ impl Scenario {
         Some(new)
     }
 
-    fn as_own_cluster(&self) -> Scenario {
+    /// The same scenario as a cluster that the playground plays its failures on.
+    #[must_use]
+    pub fn as_own_cluster(&self) -> Scenario {
         let mut own = self.clone();
         if !own.is_own_cluster {
             (own.slug, own.title) = (SLUG.into(), Failure::NONE.scenario().title);

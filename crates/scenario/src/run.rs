@@ -5,6 +5,7 @@
 mod batch_names;
 mod lookahead;
 mod result;
+mod sequence;
 mod story;
 mod templates;
 
@@ -75,7 +76,7 @@ impl Deadline {
 }
 
 /// Plays a whole script. Only under [`Fit::Authored`] does a failed wait or a refused command end it.
-pub(crate) fn play(
+pub(crate) async fn play(
     scenario: &Scenario,
     overrides: &Settings,
     fit: Fit,
@@ -105,7 +106,7 @@ pub(crate) fn play(
         batch_names: BatchNames::default(),
         lookahead: Lookahead::default(),
     };
-    player.play_all(&scenario.script);
+    player.play_in_slices(&scenario.script).await;
     player.reveal();
     if let (Some((line, condition)), ScriptEnd::Finished) = (player.stopped, &player.played.end) {
         player.played.end = ScriptEnd::Stopped { line, condition };
@@ -134,31 +135,6 @@ struct ScriptPlayer<'a> {
 }
 
 impl ScriptPlayer<'_> {
-    fn play_all(&mut self, mut statements: &[Statement]) {
-        while let Some((statement, rest)) = statements.split_first() {
-            statements = rest;
-            let was_played = self.play(statement).unwrap_or_else(|end| {
-                self.played.end = end;
-                false
-            });
-            if let Action::Template(template) = &statement.action
-                && let (TemplateKind::For, Some(name)) = (&template.kind, &template.name)
-            {
-                let length = rest.iter().take_while(|inner| inner.action != Action::End).count();
-                let body;
-                (body, statements) = rest.split_at(length);
-                let brokers = self.names.remove(name).filter(|_| was_played).unwrap_or_default();
-                if brokers.is_empty() {
-                    body.iter().for_each(|inner| self.leave_out(inner));
-                }
-                for broker in brokers {
-                    self.names.insert(Rc::clone(name), vec![broker]);
-                    self.play_all(body);
-                }
-            }
-        }
-    }
-
     /// Plays a statement, or passes over it; says which.
     fn play(&mut self, statement: &Statement) -> Result<bool, ScriptEnd> {
         let (line, generation) = (statement.line, self.recording.source().generation());
@@ -213,8 +189,13 @@ impl ScriptPlayer<'_> {
 
     fn execute(&mut self, line: u32, action: Action) -> Result<(), ScriptEnd> {
         let result = self.carry_out(line, &action);
-        self.played.executed.push(Executed { line, position: self.recording.len(), action });
+        self.note_executed(line, action);
         result
+    }
+
+    fn note_executed(&mut self, line: u32, action: Action) {
+        let (position, at) = (self.recording.len(), self.recording.head().now());
+        self.played.executed.push(Executed { line, position, at, action });
     }
 
     fn deviate(&mut self, line: u32, kind: DeviationKind) {

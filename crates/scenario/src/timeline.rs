@@ -9,6 +9,7 @@ mod faults;
 mod live;
 mod mixed;
 mod pair;
+pub(crate) mod pending;
 mod place;
 mod play;
 mod unclean;

@@ -20,7 +20,9 @@ mod transaction;
 mod truncation;
 mod wording;
 
-use highwater_assessment::assessment::{Assessment, Harm, Measure, OUTAGE_MS, Setup, WaitsFor};
+use highwater_assessment::assessment::{
+    Assessment, Harm, Measure, OUTAGE_MS, SetupSummary, WaitsFor,
+};
 use highwater_assessment::comparison::{Comparison, Difference, Weight};
 use highwater_engine::event::ElectedFrom;
 use highwater_engine::mirror::Site;
@@ -30,11 +32,12 @@ use highwater_protocol::produce::Acks;
 use highwater_scenario::Timeline;
 
 use crate::runs::Which;
+use crate::same_partition;
 use crate::write::{is_append, is_rejection};
 pub use decision::{Decision, IsrSize};
 pub(crate) use election::leaderless;
 pub use group::GroupDecision;
-pub use kind::{DecisionKind, Question};
+pub use kind::{DecisionKind, Question, Unclean};
 pub use producer::ProducerDecision;
 pub(crate) use sequence::sequence;
 pub(crate) use wording::capitalized;
@@ -79,7 +82,9 @@ impl Cause {
 
     pub(crate) fn of_change(runs: [&Timeline; 2], comparison: &Comparison, scope: Scope) -> Cause {
         let assessments = [&comparison.before, &comparison.now];
-        let separately = || [0, 1].map(|run| of_run(runs[run], assessments[run], scope));
+        let scopes = runs
+            .map(|run| Scope { partition: same_partition(runs[1], scope.partition, run), ..scope });
+        let separately = || [0, 1].map(|run| of_run(runs[run], assessments[run], scopes[run]));
         let shared = || match separately() {
             [Some(before), Some(now)] if before.kind.is_like(now.kind) => {
                 Some(Cause::Shared([before, now]))
@@ -102,6 +107,10 @@ impl Cause {
             Some(cause)
         } else if comparison.now.harms_records()
             || comparison.now.stalled_group().is_some()
+            || matches!(
+                comparison.now.worst_harm(),
+                Some(Measure::Reprocessed | Measure::Duplicated)
+            )
             || !runs.into_iter().all(has_clients)
         {
             shared()
@@ -118,9 +127,9 @@ impl Cause {
                     && Some(main) != assessments[run].worst_harm() =>
             {
                 assessments[run].harm(main)?;
-                measure::of_run(runs[run], main, scope)
+                measure::of_run(runs[run], main, scopes[run])
             }
-            _ => of_run(runs[run], assessments[run], scope),
+            _ => of_run(runs[run], assessments[run], scopes[run]),
         };
         cause.unwrap_or_else(|| Cause::Unknown([0, 1].map(of_main_measure)))
     }
@@ -228,12 +237,20 @@ fn changed(runs: [&Timeline; 2], comparison: &Comparison, scope: Scope) -> Optio
         _ => main,
     };
     let [better, worse] = if difference.is_worse_now { runs } else { [runs[1], runs[0]] };
+    let scope = Scope { partition: same_partition(runs[1], scope.partition, worse), ..scope };
     let mut decisions = match difference.measure {
         measure if !runs.into_iter().all(has_clients) && measure != Measure::OnlyInTarget => {
             [failover::of_run(better, measure)?, failover::of_run(worse, measure)?]
         }
         _ => measure::of_change([better, worse], difference, scope)?,
     };
+    // The better run can have fewer partitions.
+    if better.last().config().partition_name(decisions[0].partition)
+        != worse.last().config().partition_name(decisions[0].partition)
+        && decisions[0].record.is_none()
+    {
+        decisions[0].partition = same_partition(worse, decisions[0].partition, better);
+    }
     if !difference.is_worse_now {
         decisions.reverse();
     }
@@ -252,7 +269,7 @@ fn differ(runs: [&Timeline; 2], decisions: [Decision; 2]) -> Option<[Decision; 2
 
 /// The reason why the changed setting has decided nothing in either run.
 fn unused_setting(runs: [&Timeline; 2], comparison: &Comparison, scope: Scope) -> Option<Cause> {
-    let [before, now]: [Setup; 2] = [comparison.before.setup, comparison.now.setup];
+    let [before, now]: [SetupSummary; 2] = [comparison.before.setup, comparison.now.setup];
     let unused = match (
         before.topic.min_isr != now.topic.min_isr,
         before.topic.unclean != now.topic.unclean,

@@ -3,6 +3,7 @@
 use highwater_engine::command::Stop;
 use highwater_engine::{Category, Command, Event, EventId, Fact};
 use highwater_protocol::BrokerId;
+use highwater_scenario::run::Executed;
 use highwater_scenario::{FrameCause, Timeline};
 
 /// How a broker fails, from the mildest to the worst.
@@ -56,6 +57,14 @@ pub(crate) fn is_intervention(event: &Event, run: &Timeline) -> bool {
 #[must_use]
 pub fn has_fault(run: &Timeline) -> bool {
     run.events().any(|event| (event.at > 0 || !run.is_live()) && is_intervention(event, run))
+}
+
+/// The commands that the user has added to a script.
+pub(crate) fn user_actions(run: &Timeline) -> impl Iterator<Item = &Executed> {
+    let first = run.model().script().iter().find(|statement| statement.is_user_action);
+    run.executed().iter().filter(move |done| {
+        done.action.command().is_some() && first.is_some_and(|first| first.line <= done.line)
+    })
 }
 
 /// Whether a log is deleted with its disk, rather than by a reassignment.

@@ -49,7 +49,7 @@ pub fn of(runs: &[&Timeline], question: Option<Question>) -> Focus {
             Detail::Metric(name) => focus.metrics.push(name),
             _ => {}
         }
-        if !matches!(detail, Detail::Lso | Detail::Effects | Detail::Result) {
+        if !matches!(detail, Detail::Lso | Detail::Effects | Detail::Result | Detail::Side(_)) {
             focus.replicas = Replicas::Each;
         }
     }

@@ -1,15 +1,19 @@
 //! The few words and the colour with which a table shows one run.
 
 use highwater_assessment::assessment::{
-    Assessment, Harm, LONG_OUTAGE_MS, Measure, OUTAGE_MS, Status, Undecided,
+    Assessment, Ending, Harm, LONG_OUTAGE_MS, Measure, OUTAGE_MS, Outages, Status, Undecided,
+    WaitsFor, coarse_duration,
 };
 pub use highwater_assessment::assessment::{Severity, short_duration};
-use highwater_assessment::comparison::Comparison;
-use highwater_messages::playground::{Text, lost};
+use highwater_engine::capacity::Amount;
+use highwater_messages::playground::Text;
 use highwater_messages::{
     Lang, assessment, capacity, consumers, menus, metadata, result, tradeoffs as words,
 };
 use highwater_scenario::failures::FailureClass;
+use highwater_scenario::outcome::LostLogs;
+
+use crate::cause::capitalized;
 
 /// What a cell says.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -18,7 +22,7 @@ pub struct CellLabel {
     pub severity: Severity,
     /// The worst that happened.
     pub headline: String,
-    /// What else sets it apart from the cell beside it.
+    /// What else has happened.
     pub details: Vec<String>,
 }
 
@@ -90,62 +94,84 @@ impl CellLabel {
         runs.iter().all(is_alike).then(|| short_harm(first, harm, lang))
     }
 
-    /// The label of a cell beside the same failure under other settings. Where only one of them loses records, each shows
-    /// both its loss and its outage.
+    /// The label of a cell that has room for sentences: the worst harm, how an outage ends, and what else has happened.
     #[must_use]
-    pub fn beside(run: &Assessment, other: &Assessment, lang: Lang) -> CellLabel {
-        let (own, comparison) = (&run.outcome, Comparison::new(other, run));
-        let mut label = CellLabel::of(run, lang);
-        if run.loses_metadata() {
-            return label;
+    pub fn in_sentences(run: &Assessment, lang: Lang) -> CellLabel {
+        let short = CellLabel::of(run, lang);
+        if run.outcome.metadata.is_some() || run.undecided() == Some(Undecided::EndedEarly) {
+            return short;
         }
-        let time = short_duration(lang, own.without_writes);
-        if run.keeps_records() && run.writes.waits_for.is_none() && own.without_writes >= OUTAGE_MS
+        let sentence =
+            |clause: String| words::sentence(lang, lang.pick(clause.clone(), capitalized(&clause)));
+        let mut sentences = Vec::new();
+        let mut harms =
+            Vec::from_iter(run.harms(Harm::Records).filter(|it| !run.repeats_another(*it)));
+        if run.outcome.lost > 0 {
+            harms.retain(|harm| ![Measure::Lost, Measure::ConsumedRecordLost].contains(harm));
+            sentences.push(match (run.lost_logs, run.amount(Measure::Lost)) {
+                (LostLogs::All, _) => words::cell_everything_lost(lang),
+                (LostLogs::Some, _) => words::cell_partition_lost(lang),
+                (_, Amount::Records(1)) => words::cell_one_lost(lang),
+                (_, Amount::Records(_)) => {
+                    words::cell_records_lost(lang, run.figure(Measure::Lost, lang))
+                }
+                (_, Amount::Bytes(_)) => {
+                    words::cell_bytes_lost(lang, run.figure(Measure::Lost, lang))
+                }
+            });
+        }
+        sentences.extend(harms.into_iter().map(|harm| sentence(run.describe(harm, lang))));
+        let time = |measure| short_duration(lang, run.number(measure));
+        if run.blocks_mainly_reads() {
+            let extent = run.reads.own_extent(&time(Measure::WithoutReads), lang);
+            sentences.push(words::cell_reads_stop(lang, extent));
+        }
+        if run.outcome.without_writes >= OUTAGE_MS || run.writes.waits_for.is_some() {
+            let time = time(Measure::WithoutWrites);
+            sentences.push(match run.writes {
+                _ if run.never_writes()
+                    || run.writes.waits_for.is_some_and(WaitsFor::is_overload) =>
+                {
+                    sentence(run.describe(Measure::WithoutWrites, lang))
+                }
+                Outages { ending: Ending::ByItself, count: 1, .. } => {
+                    words::cell_writes_resume(lang, time)
+                }
+                outages => words::cell_writes_stop(lang, outages.own_extent(&time, lang)),
+            });
+        }
+        if let Some(WaitsFor::Zone { holds_majority: true, .. }) = run.writes.ending.repair() {
+            sentences.push(words::holds_majority(lang));
+        }
+        let others = run.harms(Harm::Service).filter(|harm| run.outages(*harm).is_none());
+        let others = others.filter(|harm| !run.repeats_another(*harm));
+        sentences.extend(others.map(|harm| sentence(run.describe(harm, lang))));
+        if let Some(bytes) = run.outcome.bytes.filter(|_| run.outcome.lost == 0)
+            && !bytes.ends_with_fewer_copies
+            && bytes.with_fewer_copies >= capacity::LONG_MS + run.outcome.without_writes
         {
-            let outage = if own.rejected + run.timed_out > 0 { words::stops } else { words::waits };
-            if run.blocks_mainly_reads() {
-                label.details.push(outage(lang, &time));
+            sentences
+                .push(words::short_of_copies(lang, coarse_duration(lang, bytes.with_fewer_copies)));
+        }
+        if sentences.is_empty() {
+            let is_spared = run.faults.spare_replicas;
+            sentences.push(if is_spared {
+                words::no_replica_hit(lang)
             } else {
-                label.headline = outage(lang, &time);
-            }
-            // The script decides how long a node is away, so the time alone would look like a limit.
-            if run.writes.ends_with_quorum {
-                label.details.push(words::until_controllers(lang));
-            } else if run.writes.below_minimum >= OUTAGE_MS || own.went_offline {
-                label.details.push(words::until_replica(lang));
-            }
+                words::unharmed(lang)
+            });
         }
-        if run.keeps_records() && other.outcome.lost > 0 {
-            label.details.push(lost(lang, 0));
+        if run.is_partial {
+            let index = if short.severity == Severity::Loss { sentences.len() } else { 0 };
+            sentences.insert(index, words::partial(lang));
         }
-        if own.lost > 0
-            && (other.outcome.lost == 0 || comparison.differs_in(Measure::WithoutWrites))
-        {
-            label.details.push(time);
-        }
-        let reads_differ =
-            [comparison.gains(), comparison.drawbacks()].concat().contains(&Measure::WithoutReads);
-        if (reads_differ || other.blocks_mainly_reads())
-            && run.harm(Measure::WithoutReads).is_some()
-        {
-            label.add(words::reads_stop(lang, short_duration(lang, own.without_reads)));
-        }
-        label.add_harms(
-            run,
-            &[Measure::Rejected, Measure::Unknown, Measure::Duplicated, Measure::Reprocessed],
-            lang,
-        );
-        match own.bytes.filter(|_| own.lost == 0) {
-            Some(bytes) if bytes.ends_with_fewer_copies => label.add(capacity::stays_short(lang)),
-            Some(bytes) if bytes.with_fewer_copies >= capacity::LONG_MS + own.without_writes => {
-                label.add(capacity::short_for(lang, short_duration(lang, bytes.with_fewer_copies)));
-            }
-            _ => {}
-        }
-        if run.faults.spare_replicas && label.severity == Severity::Good {
-            label.details.push(words::no_replica_hit(lang));
-        }
-        label
+        CellLabel { severity: short.severity, headline: sentences.remove(0), details: sentences }
+    }
+
+    /// The headline and the details of [`CellLabel::in_sentences`] as one text.
+    #[must_use]
+    pub fn text(&self) -> String {
+        [std::slice::from_ref(&self.headline), &self.details].concat().join(" ")
     }
 
     fn add_harms(&mut self, run: &Assessment, measures: &[Measure], lang: Lang) {
@@ -179,9 +205,7 @@ fn severity(run: &Assessment) -> Severity {
         {
             Severity::Unknown
         }
-        Status::Harmed(Harm::Service)
-            if run.waits_for().is_some() || longest_wait >= LONG_OUTAGE_MS =>
-        {
+        Status::Harmed(Harm::Service) if run.needs_repair() || longest_wait >= LONG_OUTAGE_MS => {
             Severity::LongOutage
         }
         Status::Harmed(Harm::Service) => Severity::Outage,

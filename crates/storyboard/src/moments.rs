@@ -9,15 +9,16 @@ mod statement;
 use std::rc::Rc;
 
 use highwater_diagram::diagram::Diagram;
-use highwater_engine::PartitionId;
 use highwater_messages::{Lang, Locale, moments as words};
+use highwater_protocol::BrokerSet;
 use highwater_protocol::lag::Millis;
 use highwater_scenario::Timeline;
 
+use crate::Subject;
 pub use crate::faults::BrokerFault;
-use crate::result::RunResult;
+use crate::faults::member_of;
+use crate::result::{RunResult, Side};
 use crate::runs::Which;
-use crate::write::Write;
 use observer::Observer;
 pub use statement::{Marks, Statement};
 
@@ -31,9 +32,8 @@ pub const LOOK_MS: u64 = 2_000;
 /// The moments of a result. The last one shows the result itself.
 #[derive(Clone, Debug)]
 pub struct Moments {
-    pub partition: PartitionId,
-    /// The record that the moments follow.
-    pub record: Option<Rc<str>>,
+    /// The record that the moments follow, in the runs before and now.
+    pub(crate) records: [Option<Rc<str>>; 2],
     pub list: Vec<Moment>,
     /// The time at which a replay begins.
     pub start: Millis,
@@ -44,6 +44,8 @@ pub struct Moments {
 pub struct Moment {
     pub kind: MomentKind,
     pub at: Millis,
+    /// The run in which its kind happens, if the other one has nothing of the kind.
+    pub only_in: Option<Which>,
     pub before: Option<RunMoment>,
     pub now: RunMoment,
 }
@@ -53,10 +55,7 @@ pub struct Moment {
 pub struct RunMoment {
     pub position: usize,
     pub statements: Vec<Statement>,
-    /// The record that the statements can name, once it exists.
-    pub record: Option<Rc<str>>,
-    /// The offset around which the picture is drawn.
-    pub offset: Option<u32>,
+    pub subject: Subject,
 }
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -73,6 +72,8 @@ pub enum MomentKind {
     /// `None` for a fault that stops no broker.
     Fault(Option<BrokerFault>),
     Operation,
+    /// The user brings something back.
+    Repair,
     Election,
     IsrShrink,
     /// A caption or an event of a script.
@@ -91,21 +92,18 @@ impl Moments {
     ) -> Moments {
         let introduction = if before.is_none() { introduction } else { None };
         let has_introduction = introduction.is_some();
-        let runs = Vec::from_iter(before.into_iter().chain([now]));
-        let partition = result
-            .cause
-            .decisions()
-            .next()
-            .map_or(result.scope().partition, |decision| decision.partition);
-        let record = choice::record(now, result, partition);
-        let observer = |run| Observer {
-            run,
-            partition,
-            result,
-            write: record.as_ref().and_then(|name| Write::named(run, name)),
+        let followed = choice::record(before, now, result);
+        let observer = |(run, side): (_, &Side)| {
+            let partition = side.subject.partition;
+            let same = followed.as_ref().and_then(|write| write.in_run(run));
+            let first =
+                || choice::first_write(run, partition, result).filter(|_| followed.is_some());
+            let write = same.filter(|write| write.batch.partition == partition).or_else(first);
+            Observer { run, partition, result, write }
         };
-        let observers = Vec::from_iter(runs.iter().copied().map(observer));
-        let (before, now) = (before.map(|_| &observers[0]), &observers[runs.len() - 1]);
+        let sides = before.zip(result.before()).into_iter().chain([(now, &result.now)]);
+        let observers = Vec::from_iter(sides.map(observer));
+        let (before, now) = (before.map(|_| &observers[0]), &observers[observers.len() - 1]);
 
         let mut list = match result.start {
             Some(_) => introduction.and_then(|time| now.introduction(time)).unwrap_or_default(),
@@ -117,26 +115,62 @@ impl Moments {
                 list.push(Moment {
                     kind,
                     at: *period.end(),
+                    only_in: before.and_then(|before| {
+                        match [before, now].map(|observer| observer.has(kind, &period)) {
+                            [true, false] => Some(Which::Before),
+                            [false, true] => Some(Which::Now),
+                            _ => None,
+                        }
+                    }),
                     before: before.map(observe),
                     now: observe(now),
                 });
             }
         }
         let mut list = script::with_captions(list, before.map(|before| before.run), now.run);
+        // The steps of a script are about whatever its captions and events name, and are drawn in the result's partition.
+        for moment in list.iter_mut().filter(|moment| moment.kind == MomentKind::Step) {
+            for (own, observer) in
+                moment.before.iter_mut().zip(before).chain([(&mut moment.now, now)])
+            {
+                own.subject.partition = observer.partition;
+            }
+        }
         let start =
             result.start.filter(|start| list.first().is_none_or(|first| *start <= first.at));
-        // The result names a record only if it is about that record's loss.
-        let names_record =
-            observers.iter().filter_map(|observer| observer.write.as_ref()).any(Write::is_lost);
         list.push(Moment {
             kind: MomentKind::Result,
             at: now.run.time_at(result.now.position),
+            only_in: None,
             before: before
                 .zip(result.before())
-                .map(|(observer, side)| observer.at_result(Which::Before, side, names_record)),
-            now: now.at_result(Which::Now, &result.now, names_record),
+                .map(|(observer, side)| observer.at_result(Which::Before, side)),
+            now: now.at_result(Which::Now, &result.now),
         });
-        Moments { partition, record, list, start: start.unwrap_or(0) }
+        let records = [before, Some(now)].map(|it| Some(Rc::clone(&it?.write.as_ref()?.name)));
+        Moments { records, list, start: start.unwrap_or(0) }
+    }
+
+    /// The brokers that the sentences about a run name. Its picture keeps their rows throughout.
+    #[must_use]
+    pub fn named_brokers(&self, which: Which) -> BrokerSet {
+        let statements =
+            self.list.iter().filter_map(|it| it.of(which)).flat_map(|it| &it.statements);
+        statements.flat_map(|statement| statement.named_brokers().iter()).collect()
+    }
+
+    /// Whether a sentence names a consumer of a group.
+    #[must_use]
+    pub fn name_consumer(&self, now: &Timeline) -> bool {
+        self.list.iter().flat_map(|moment| &moment.now.statements).any(
+            |statement| match statement {
+                Statement::Event(id, _) => {
+                    now.event(*id).is_some_and(|it| member_of(&it.fact).is_some())
+                }
+                Statement::Decided(decision) => decision.group.is_some(),
+                _ => false,
+            },
+        )
     }
 
     /// The moments before the result.
@@ -221,21 +255,38 @@ impl Moment {
     /// A step of a script has no title.
     #[must_use]
     pub fn title(&self, lang: Lang) -> String {
+        let title = self.title_of_kind(lang);
+        match self.only_in {
+            Some(Which::Before) => words::title_before(lang, title),
+            Some(Which::Now) => words::title_now(lang, title),
+            None => title,
+        }
+    }
+
+    fn title_of_kind(&self, lang: Lang) -> String {
         match self.kind {
             MomentKind::Append => words::title_append(lang),
             MomentKind::Fetch => words::title_fetch(lang),
             MomentKind::Commit => words::title_commit(lang),
             MomentKind::Copies => words::title_copies(lang),
             MomentKind::Healthy => words::title_healthy(lang),
-            MomentKind::Write => {
-                words::title_write(lang, self.now.record.as_deref().unwrap_or_default())
-            }
+            MomentKind::Write => match (&self.now.subject.record, &self.before) {
+                (Some(name), before)
+                    if before
+                        .as_ref()
+                        .is_none_or(|it| it.subject.record.as_ref() == Some(name)) =>
+                {
+                    words::title_write(lang, &**name)
+                }
+                _ => words::title_next_write(lang),
+            },
             MomentKind::Fault(Some(BrokerFault::Crash)) => words::title_crash(lang),
             MomentKind::Fault(Some(BrokerFault::Shutdown)) => words::title_shutdown(lang),
             MomentKind::Fault(Some(BrokerFault::PowerCut)) => words::title_power_cut(lang),
             MomentKind::Fault(Some(BrokerFault::DiskLoss)) => words::title_disk(lang),
             MomentKind::Fault(None) => words::title_fault(lang),
             MomentKind::Operation => words::title_operation(lang),
+            MomentKind::Repair => words::title_repair(lang),
             MomentKind::Election => words::title_election(lang),
             MomentKind::IsrShrink => words::title_isr(lang),
             MomentKind::Step => String::new(),
@@ -253,6 +304,12 @@ impl Moment {
             return [words::both(lang, now), String::new()];
         }
         [before.unwrap_or_default(), now]
+    }
+
+    /// Whether it is about what the controller has done.
+    #[must_use]
+    pub fn is_reaction(&self) -> bool {
+        matches!(self.kind, MomentKind::Election | MomentKind::IsrShrink)
     }
 
     /// Whether the record travels just before this moment, which is then approached in slow motion.
@@ -279,7 +336,7 @@ impl RunMoment {
         let texts = self
             .statements
             .iter()
-            .map(|statement| statement.text(self.record.as_deref(), run, &locale));
+            .map(|statement| statement.text(self.subject.record.as_deref(), run, &locale));
         Vec::from_iter(texts).join(" ")
     }
 
@@ -294,7 +351,7 @@ impl RunMoment {
     pub fn mark_in<'a>(&'a self, diagram: Diagram<'a>) -> Diagram<'a> {
         let marks = self.marks();
         diagram
-            .marking(self.record.as_deref())
+            .marking(self.subject.record.as_deref())
             .marking_brokers(marks.brokers)
             .marking_isr(marks.isr)
             .marking_high_watermark(marks.high_watermark)

@@ -13,7 +13,7 @@ mod writes;
 use std::rc::Rc;
 
 use highwater_assessment::assessment::{
-    Assessment, Details, Measure, RecordsResult, ResultLine, Status,
+    Assessment, Details, Harm, Measure, RecordsResult, ResultLine, Status,
 };
 use highwater_assessment::changed::Change;
 use highwater_assessment::comparison::{Comparison, Length};
@@ -22,10 +22,11 @@ use highwater_engine::{Category, Cluster, Fact, PartitionId};
 use highwater_messages::{Lang, Locale, result as words};
 use highwater_protocol::lag::Millis;
 use highwater_protocol::version::Rule;
-use highwater_scenario::{FrameCause, Timeline};
+use highwater_scenario::{FrameCause, Setup, Timeline};
 
-use crate::Which;
-use crate::cause::{Cause, Scope, main_measure, release};
+use crate::cause::{Cause, DecisionKind, Scope, main_measure, release};
+use crate::moments::script::has_authored_moments;
+use crate::{Subject, Which, same_partition, subject};
 pub use copies::CopiesResult;
 pub use headings::{availability, write_state};
 pub use record::MarkedRecord;
@@ -40,14 +41,13 @@ pub struct Side {
     pub assessment: Assessment,
     /// The position at which playback holds.
     pub position: usize,
-    /// The record that the result is about, if this run has it in the picture there.
+    pub subject: Subject,
+    /// The subject's record, if the result is about a loss and this run has the record in the picture there.
     pub record: Option<MarkedRecord>,
     /// The partitions that accept no writes there.
     stopped: Vec<PartitionId>,
     /// Whether the controller falls back on a last leader that has lost its log.
     elects_empty_leader: bool,
-    /// Whether the outage lasts for as long as a broker stays away.
-    waits_for_restart: bool,
     /// Whether the group failed over without a committed offset in the target.
     lacked_offsets: bool,
     /// For how long the source was down before the failover.
@@ -61,10 +61,10 @@ impl Side {
         Side {
             assessment,
             position: run.len(),
+            subject: Subject::new(PartitionId(0), None),
             record: None,
             stopped: Vec::new(),
             elects_empty_leader: assessment.outcome.lost > 0 && record::elects_empty_leader(run),
-            waits_for_restart: moment::waits_for_restart(run),
             lacked_offsets: failover::lacked_offsets(run),
             failover_wait: failover::wait(run),
             copies: CopiesResult::of(run, &assessment),
@@ -79,7 +79,6 @@ impl Side {
                 .filter(|record| record.is_lost)
                 .map(|record| &*record.name),
             elects_empty_leader: self.elects_empty_leader,
-            waits_for_restart: self.waits_for_restart,
         }
     }
 
@@ -100,6 +99,8 @@ pub struct RunResult {
     pub cause: Cause,
     /// The rule by which two versions decide differently.
     pub rule: Option<Rule>,
+    /// Whether an author's captions say what the run is about.
+    is_authored: bool,
 }
 
 impl RunResult {
@@ -109,36 +110,38 @@ impl RunResult {
         let assessment = Assessment::of(run);
         let start = start(&[run], &[&assessment])?;
         let [mut now] = moment::decisive([run], &Comparison::new(&assessment, &assessment), start);
-        let cause = Cause::of_run(run, &assessment, scope(partition(None, &now), start));
+        let scope = scope(partition(&[(run, &now)]), start);
+        let cause = Cause::of_run(run, &assessment, scope);
         moment::hold_for_cause(&mut [(Which::Now, run, &mut now)], &cause);
-        let mut result = RunResult { now, before: None, start, cause, rule: None };
+        let is_authored = has_authored_moments(run);
+        let mut result = RunResult { now, before: None, start, cause, rule: None, is_authored };
         result.hold_at_clearest_step(None, run);
+        subject::choose(&mut [(Which::Now, run, &mut result.now)], &result.cause, scope.partition);
         Some(result)
     }
 
     /// The same for two runs of one script; also `None` if their settings amount to the same.
     #[must_use]
     pub fn of_change(before: &Timeline, now: &Timeline, change: Rc<Change>) -> Option<RunResult> {
-        if Rc::ptr_eq(before.model(), now.model())
-            && now.model().plays_alike(before.settings(), now.settings())
-        {
+        if Setup::of(before).plays_like(&Setup::of(now)) {
             return None;
         }
         let runs = [before, now];
         let start = start(&runs, &[&change.comparison.before, &change.comparison.now])?;
         let [mut before, mut now] = moment::decisive(runs, &change.comparison, start);
-        let cause = Cause::of_change(
-            runs,
-            &change.comparison,
-            scope(partition(Some(&before), &now), start),
-        );
+        let scope = scope(partition(&[(runs[0], &before), (runs[1], &now)]), start);
+        let cause = Cause::of_change(runs, &change.comparison, scope);
         moment::hold_for_cause(
             &mut [(Which::Before, runs[0], &mut before), (Which::Now, runs[1], &mut now)],
             &cause,
         );
         let rule = release::changed_rule(&cause, runs);
-        let mut result = RunResult { now, before: Some((before, change)), start, cause, rule };
+        let (before, is_authored) = (Some((before, change)), has_authored_moments(runs[1]));
+        let mut result = RunResult { now, before, start, cause, rule, is_authored };
         result.hold_at_clearest_step(Some(runs[0]), runs[1]);
+        let (before, now) = (&mut result.before.as_mut()?.0, &mut result.now);
+        let sides = &mut [(Which::Before, runs[0], before), (Which::Now, runs[1], now)];
+        subject::choose(sides, &result.cause, scope.partition);
         Some(result)
     }
 
@@ -152,21 +155,28 @@ impl RunResult {
                     || comparison.not_comparable.is_some()
                     || self.cause.question().is_some()
             }
+            None if self.is_incidental() => false,
             None => matches!(run.status(), Status::Harmed(_)) || run.writes.count > 0,
         }
+    }
+
+    /// Whether the only harm of an author's script is an outage that takes it from one step to the next: one in which
+    /// nothing is written, or the wait for a crash to be noticed.
+    fn is_incidental(&self) -> bool {
+        let run = &self.now.assessment;
+        let is_detection =
+            self.cause.decisions().any(|it| matches!(it.kind, DecisionKind::FailureUnnoticed(_)));
+        let has_only_outages = run.harms(Harm::Service).all(|harm| run.outages(harm).is_some());
+        self.is_authored
+            && self.start.is_none()
+            && !run.harms_records()
+            && (is_detection || run.is_producer_idle && has_only_outages)
     }
 
     /// The run that the present one is compared with.
     #[must_use]
     pub fn before(&self) -> Option<&Side> {
         self.before.as_ref().map(|(side, _)| side)
-    }
-
-    /// The partition that it is about: that of its record, or one that accepts no writes, in only one run if possible.
-    #[must_use]
-    pub fn partition(&self) -> Option<PartitionId> {
-        let of_group = self.cause.decisions().find(|decision| decision.group.is_some());
-        of_group.map(|decision| decision.partition).or_else(|| partition(self.before(), &self.now))
     }
 
     /// The comparison, if there are two runs.
@@ -178,15 +188,15 @@ impl RunResult {
     /// What happened to the records and to the writes. For two runs, it is the gain and the cost.
     #[must_use]
     pub fn lines(&self, lang: Lang) -> [ResultLine; 2] {
+        self.lines_of_length(Length::Short, lang)
+    }
+
+    pub(crate) fn lines_of_length(&self, length: Length, lang: Lang) -> [ResultLine; 2] {
         let now = &self.now;
-        let Some((before, change)) = &self.before else {
+        let Some((_, change)) = &self.before else {
             return [now.assessment.records_line(now.details(), lang), now.writes_line(lang)];
         };
-        let details = Details {
-            waits_for_restart: now.waits_for_restart && !before.waits_for_restart,
-            ..now.details()
-        };
-        let [mut first, second] = change.comparison.lines(details, Length::Short, lang);
+        let [mut first, second] = change.comparison.lines(now.details(), length, lang);
         // The pictures can differ in something that is no measure, such as the leader.
         if change.comparison.is_same()
             && let Some(detail) = change.details(lang).into_iter().next()
@@ -230,7 +240,7 @@ impl RunResult {
     }
 
     pub(crate) fn scope(&self) -> Scope {
-        scope(self.partition(), self.start)
+        scope(Some(self.now.subject.partition), self.start)
     }
 }
 
@@ -241,12 +251,18 @@ fn scope(partition: Option<PartitionId>, start: Option<Millis>) -> Scope {
     }
 }
 
-/// The value of [`RunResult::partition`].
-fn partition(before: Option<&Side>, now: &Side) -> Option<PartitionId> {
-    let sides = || before.into_iter().chain([now]);
-    let stopped = sides().flat_map(|side| side.stopped.iter().copied());
-    let of_record = sides().find_map(|side| Some(side.record.as_ref()?.partition));
-    of_record.or_else(|| stopped.min_by_key(|id| sides().all(|side| side.stopped.contains(id))))
+/// The partition in which to look for a cause: that of a lost record, or one that accepts no writes, in only one run if
+/// possible. It is one of the last run.
+fn partition(sides: &[(&Timeline, &Side)]) -> Option<PartitionId> {
+    let (now, _) = sides.last()?;
+    let of_record =
+        sides.iter().find_map(|(run, side)| Some((*run, side.record.as_ref()?.partition)));
+    let stopped = sides.iter().flat_map(|(run, side)| side.stopped.iter().map(|id| (*run, *id)));
+    let is_shared =
+        |(_, id): &(_, PartitionId)| sides.iter().all(|(_, it)| it.stopped.contains(id));
+    of_record
+        .or_else(|| stopped.min_by_key(is_shared))
+        .map(|(run, id)| same_partition(run, id, now))
 }
 
 /// The value of [`RunResult::start`]; `None` if nothing happens in these runs.

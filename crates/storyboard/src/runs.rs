@@ -18,7 +18,7 @@ use highwater_engine::mirror::Site;
 use highwater_protocol::lag::Millis;
 use highwater_scenario::model::Scenario;
 use highwater_scenario::settings::Scope;
-use highwater_scenario::{Direction, Settings, Timeline};
+use highwater_scenario::{Direction, Setup, Timeline};
 
 use crate::moments::Moments;
 use crate::result::{RunResult, Side};
@@ -27,40 +27,36 @@ pub use scenes::View;
 /// One of the two runs.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Which {
-    /// The run under the settings before a change.
+    /// The run in the setup before a change.
     Before,
-    /// The run under the present settings.
+    /// The run in the present setup.
     Now,
 }
 
 /// The run to compare with.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Before {
-    pub settings: Settings,
-    /// A scenario with the run's cluster, if that is not the present one. Both runs play the present script.
-    pub cluster: Option<Rc<Scenario>>,
+    /// Both runs play the present script.
+    pub setup: Setup,
     /// Whether the run gets a picture once something has failed. Otherwise it is played only for a sentence.
     pub is_drawn: bool,
 }
 
 impl Before {
     #[must_use]
-    pub fn drawn(settings: Settings) -> Before {
-        Before { settings, cluster: None, is_drawn: true }
+    pub fn drawn(setup: Setup) -> Before {
+        Before { setup, is_drawn: true }
     }
 
     fn differs_from(&self, now: &Timeline) -> bool {
-        self.cluster.is_some() || self.settings != *now.settings()
+        self.setup.settings != *now.settings() || !self.setup.scenario.has_cluster_of(now.model())
     }
 
     /// `None` if the cluster can't start.
     fn play(self, script: &Rc<Scenario>) -> Option<PlayedBefore> {
-        let scenario = match &self.cluster {
-            Some(cluster) => Rc::new(cluster.in_failure_of(script)),
-            None => Rc::clone(script),
-        };
+        let Setup { scenario, settings } = self.setup.playing(script);
         let play = if self.is_drawn { Timeline::run } else { Timeline::run_to_end };
-        let run = play(scenario, self.settings).ok()?;
+        let run = play(scenario, settings).ok()?;
         Some(PlayedBefore { choice: self, script: Rc::clone(script), run })
     }
 }
@@ -71,6 +67,12 @@ struct PlayedBefore {
     /// The scenario whose script the run has played.
     script: Rc<Scenario>,
     run: Timeline,
+}
+
+impl PlayedBefore {
+    fn is(&self, choice: &Before, script: &Rc<Scenario>) -> bool {
+        self.choice == *choice && Rc::ptr_eq(&self.script, script)
+    }
 }
 
 /// One or two runs of a script, with what follows from them.
@@ -116,11 +118,23 @@ impl Storyboard {
         Storyboard { before: self.before.clone(), ..Storyboard::unjudged(now) }
     }
 
-    /// A run with its result, alone or beside the same script under other settings.
+    /// The setup in which [`Storyboard::update`] would have to play this run before, beside a run of a script.
     #[must_use]
-    pub fn new(now: Timeline, before: Option<Settings>) -> Storyboard {
-        let mut runs = Storyboard::unjudged(now);
-        runs.update(before.map(Before::drawn), None, before.is_none());
+    pub fn missing_before(&self, wanted: &Before, script: &Rc<Scenario>) -> Option<Setup> {
+        let is_known = self.before.as_ref().is_some_and(|known| known.is(wanted, script));
+        (wanted.is_drawn && !is_known).then(|| wanted.setup.playing(script))
+    }
+
+    /// Takes that run, once it has been played.
+    pub fn supply_before(&mut self, choice: Before, run: Timeline) {
+        self.before = Some(PlayedBefore { choice, script: Rc::clone(self.now.model()), run });
+    }
+
+    /// A run with its result, alone or beside the same script in another setup.
+    #[must_use]
+    pub fn new(now: Timeline, before: Option<Setup>) -> Storyboard {
+        let (mut runs, is_alone) = (Storyboard::unjudged(now), before.is_none());
+        runs.update(before.map(Before::drawn), None, is_alone);
         runs
     }
 
@@ -169,9 +183,9 @@ impl Storyboard {
 
     fn play_before(&mut self, wanted: Option<Before>) {
         let scenario = self.now.model();
-        let known = self.before.take().filter(|known| {
-            Some(&known.choice) == wanted.as_ref() && Rc::ptr_eq(&known.script, scenario)
-        });
+        let is_wanted =
+            |known: &PlayedBefore| wanted.as_ref().is_some_and(|it| known.is(it, scenario));
+        let known = self.before.take().filter(is_wanted);
         self.before = known
             .or_else(|| wanted.filter(|before| before.differs_from(&self.now))?.play(scenario));
     }
@@ -179,20 +193,23 @@ impl Storyboard {
     /// Without a selected cluster, shows the one in which the runs differ, in which the user's clients end up, or that
     /// the scenario names.
     fn show(&mut self, selected: Option<Site>) {
-        let Some(pair) = self.now.pair() else { return };
-        let site = match (selected, &self.before) {
+        let site = self.site_to_show(selected);
+        let runs = self.before.iter_mut().map(|before| &mut before.run).chain([&mut self.now]);
+        runs.filter(|run| run.pair().is_some()).for_each(|run| run.show(site));
+    }
+
+    fn site_to_show(&self, selected: Option<Site>) -> Site {
+        let Some(pair) = self.now.pair() else { return Site::Source };
+        match (selected, &self.before) {
             (Some(site), _) => site,
-            (None, Some(before)) if before.choice.is_drawn => {
+            (None, Some(before))
+                if before.choice.is_drawn && before.choice.differs_from(&self.now) =>
+            {
                 differing_site(&before.run, &self.now)
             }
             _ if pair.has_failed_over() && self.now.model().is_own_cluster() => Site::Target,
             _ => pair.config().shown,
-        };
-        self.before
-            .iter_mut()
-            .map(|before| &mut before.run)
-            .chain([&mut self.now])
-            .for_each(|run| run.show(site));
+        }
     }
 
     /// Records live runs up to a time. Their result stays as it is.
@@ -266,6 +283,7 @@ pub fn differing_site(before: &Timeline, now: &Timeline) -> Site {
     match now.pair() {
         None => return Site::Source,
         Some(pair) if pair.has_failed_over() => return Site::Target,
+        Some(_) if before.pair().is_none() => return Site::Source,
         Some(_) => {}
     }
     let [mut old, mut new] = [before, now].map(Timeline::outcome);

@@ -3,6 +3,7 @@
 use std::ops::Range;
 use std::rc::Rc;
 
+use highwater_assessment::assessment::Measure;
 use highwater_diagram::find_record;
 use highwater_engine::event::RemovedBy;
 use highwater_engine::ledger::{Batch, BatchId, ProduceOutcome};
@@ -13,10 +14,12 @@ use highwater_protocol::{BrokerId, BrokerSet, ErrorCode, Offset, RecordId};
 use highwater_scenario::Timeline;
 use highwater_scenario::outcome::is_data;
 
+use crate::correspondence::Correspondence;
+
 /// A record of the producer, with the events of its batch.
 pub(crate) struct Write<'a> {
     pub(crate) run: &'a Timeline,
-    /// The name is the same in every run of a script.
+    /// Its name in this run.
     pub(crate) name: Rc<str>,
     pub(crate) id: BatchId,
     /// The batch at the end of the run.
@@ -44,6 +47,14 @@ impl<'a> Write<'a> {
     pub(crate) fn of_record(run: &'a Timeline, record: RecordId) -> Option<Write<'a>> {
         let (id, index) = run.last().ledger().batch_of(record)?;
         Some(Write::new(run, id, index))
+    }
+
+    /// The write that corresponds to this one in another run.
+    pub(crate) fn in_run<'b>(&self, other: &'b Timeline) -> Option<Write<'b>> {
+        if std::ptr::eq(self.run, other) {
+            return Some(Write::new(other, self.id, self.index));
+        }
+        Write::of_record(other, Correspondence::new(self.run, other).of(self.record())?)
     }
 
     /// The first event of a kind that concerns a write to a partition, from a time on, with that write.
@@ -146,6 +157,31 @@ impl<'a> Write<'a> {
 pub(crate) fn records(state: &Cluster) -> impl Iterator<Item = (BatchId, u32)> {
     let batches = state.ledger().batches().filter(|(_, batch)| is_data(state, batch));
     batches.flat_map(|(id, batch)| (0..batch.count).map(move |index| (id, index)))
+}
+
+/// The lost offset commits for that measure, and the lost records of applications for any other.
+pub(crate) fn lost_records(state: &Cluster, measure: Measure) -> impl Iterator<Item = RecordId> {
+    let batches = state.ledger().batches().filter(move |(_, batch)| match measure {
+        Measure::LostCommits => state.ledger().commit_in(batch.first).is_some(),
+        _ => is_data(state, batch),
+    });
+    batches.flat_map(move |(id, batch)| {
+        let lost = (0..batch.count).filter(move |index| state.is_lost(id, *index));
+        lost.map(|index| RecordId(batch.first.0 + index))
+    })
+}
+
+/// The records that a run loses, and another does not.
+pub(crate) fn lost_only_in<'a>(
+    run: &'a Timeline,
+    other: &'a Timeline,
+    measure: Measure,
+) -> impl Iterator<Item = RecordId> {
+    let (correspondence, ledger) = (Correspondence::new(run, other), other.last().ledger());
+    lost_records(run.last(), measure).filter(move |record| {
+        let same = correspondence.of(*record).and_then(|same| ledger.batch_of(same));
+        !same.is_some_and(|(id, index)| other.last().is_lost(id, index))
+    })
 }
 
 pub(crate) fn label(state: &Cluster, (id, index): (BatchId, u32)) -> String {

@@ -1,5 +1,6 @@
 //! The causes of runs that the library does not contrast.
 
+use highwater_scenario::Setup;
 use std::rc::Rc;
 
 use highwater_messages::Lang;
@@ -12,7 +13,12 @@ fn compared(slug: &str, before: &str, now: &str) -> Storyboard {
     let scenario =
         library::scenario(slug).unwrap_or_else(|| Failure::named(slug).unwrap().scenario());
     let [before, now] = [before, now].map(|settings| Settings::read(settings).unwrap());
-    Storyboard::new(Timeline::run(Rc::new(scenario), now).unwrap(), Some(before))
+    beside(Timeline::run(Rc::new(scenario), now).unwrap(), before)
+}
+
+pub(crate) fn beside(now: Timeline, before: Settings) -> Storyboard {
+    let before = Setup::of(&now).with(before);
+    Storyboard::new(now, Some(before))
 }
 
 fn alone(lines: &str) -> Storyboard {
@@ -105,7 +111,7 @@ fn a_changed_minimum_is_said_to_leave_the_offsets_topic_alone() {
     assert!(!remarks(&storyboard).contains("the brokers’ value"));
     let lowered =
         Timeline::run(Rc::clone(storyboard.now().model()), Settings::read("min=1").unwrap());
-    let compared = Storyboard::new(lowered.unwrap(), Some(Settings::NONE));
+    let compared = beside(lowered.unwrap(), Settings::NONE);
     assert!(remarks(&compared).contains("__consumer_offsets uses the brokers’ value"));
 }
 
@@ -114,7 +120,7 @@ fn writes_wait_for_a_broker_once_the_controller_has_shrunk_the_isr() {
     let storyboard = alone(
         ";topic t rf=3 min.insync.replicas=2;traffic 1/s;wait 3s;stop 1 crash;stop 2 crash;wait 5s",
     );
-    assert!(storyboard.result_sentence(Lang::En).contains("until a broker returns"));
+    assert!(storyboard.result_sentence(Lang::En).contains("until broker 1 or 2 returns"));
 }
 
 #[test]
@@ -204,7 +210,7 @@ fn the_producers_of_two_releases_are_the_cause_where_they_differ() {
             format!("scenario s;cluster kafka=4.4 brokers=3;topic t {lines}").replace(';', "\n");
         let run = Timeline::run(Rc::new(Scenario::parse(&text).expect(lines)), Settings::NONE);
         let before = Settings::read(before).unwrap();
-        assert_cause(&Storyboard::new(run.unwrap(), Some(before)), words);
+        assert_cause(&beside(run.unwrap(), before), words);
     }
 }
 
@@ -240,7 +246,7 @@ fn a_setting_of_the_producer_is_the_cause_of_what_it_changes() {
         );
         let scenario = Rc::new(Scenario::parse(&text.replace(';', "\n")).unwrap());
         let now = Timeline::run(scenario, Settings::read(setting).unwrap()).unwrap();
-        assert_cause(&Storyboard::new(now, Some(Settings::NONE)), words);
+        assert_cause(&beside(now, Settings::NONE), words);
     }
 }
 
@@ -253,6 +259,6 @@ fn a_setting_is_the_cause_for_an_application_that_waits_for_each_ack() {
         ("source.waits=true", "with source.waits=true, the source kept"),
     ] {
         let now = Timeline::run(Rc::clone(&scenario), Settings::read(setting).unwrap()).unwrap();
-        assert_cause(&Storyboard::new(now, Some(Settings::NONE)), words);
+        assert_cause(&beside(now, Settings::NONE), words);
     }
 }

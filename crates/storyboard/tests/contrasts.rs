@@ -7,8 +7,8 @@ use expect_test::expect_file;
 use highwater_messages::{Lang, Locale};
 use highwater_protocol::version::Rule;
 use highwater_scenario::{Timeline, conformance, library};
+use highwater_storyboard::Which;
 use highwater_storyboard::cause::{Cause, Question};
-use highwater_storyboard::{Storyboard, Which};
 
 /// The question and the rule of each contrast, according to its lesson and its captions.
 const LESSONS: &[(Question, Option<Rule>, &[&str])] = &[
@@ -118,7 +118,7 @@ fn each_contrast_has_the_cause_of_its_lesson() {
         let scenario =
             Rc::new(library::scenario(slug).or_else(|| conformance::scenario(slug)).unwrap());
         let Some([first, second]) = scenario.contrast() else { continue };
-        let storyboard = Storyboard::new(Timeline::run(scenario, second).unwrap(), Some(first));
+        let storyboard = crate::causes::beside(Timeline::run(scenario, second).unwrap(), first);
         let result = storyboard.result().unwrap();
         let Some((question, rule, _)) = LESSONS.iter().find(|(.., slugs)| slugs.contains(&slug))
         else {

@@ -80,11 +80,7 @@ pub fn of_table(comparison: &FailureResults<'_>, lang: Lang) -> Vec<String> {
     });
     let sentences = [
         fewer_wait_less.then(|| words::fewer_replicas_wait_less(lang)),
-        cells().any(|it| it.is_partial).then(|| words::partial_legend(lang)),
         cells().any(|cell| cell.depends_on_timing()).then(|| metadata::race_advice(lang)),
-        cells()
-            .any(|cell| cell.outcome.ends_without_leader && cell.outcome.metadata.is_none())
-            .then(|| words::offline_legend(lang)),
         (has_one_producer && !producer.is_empty())
             .then(|| words::own_producer(lang, producer.join(", "))),
         (is_one_cluster && own < other).then(|| words::added_brokers(lang, other)),

@@ -1,105 +1,23 @@
 //! Every failure in two setups, side by side.
 
+mod failure;
 mod sentence;
 
-use std::collections::BTreeSet;
 use std::rc::Rc;
 
 use highwater_assessment::assessment::{Assessment, Harm};
 use highwater_assessment::changed::short_differences;
 use highwater_assessment::comparison::Comparison;
-use highwater_messages::{Lang, tradeoffs};
+use highwater_messages::Lang;
 use highwater_protocol::control::UncleanElection;
 use highwater_protocol::produce::Acks;
-use highwater_protocol::sorting::InsertAll;
-use highwater_scenario::Settings;
-use highwater_scenario::failures::{Failure, FailureClass};
+use highwater_scenario::failures::Failure;
 use highwater_scenario::model::Scenario;
-use highwater_scenario::own_cluster::Load;
+use highwater_scenario::{Settings, Setup, WrittenSetup};
 use serde::Serialize;
 
-/// A failure on a particular cluster.
-#[derive(Clone, Debug)]
-pub struct FailureScenario {
-    /// The failure's name.
-    pub name: &'static str,
-    /// Whether it hits one broker or several.
-    pub class: FailureClass,
-    title: highwater_scenario::Text,
-    /// The scenario.
-    pub scenario: Rc<Scenario>,
-    /// Its text.
-    pub text: Rc<str>,
-}
-
-impl FailureScenario {
-    /// A failure on a user's cluster, or on that of its own file.
-    #[must_use]
-    pub fn new(failure: Failure, cluster: Option<&Scenario>) -> FailureScenario {
-        let own = failure.scenario();
-        let title = own.title().clone();
-        let scenario = cluster.map_or(own, |cluster| failure.on(cluster));
-        let text =
-            if cluster.is_some() { scenario.to_string().into() } else { failure.text().into() };
-        FailureScenario {
-            name: failure.name,
-            class: failure.class(),
-            title,
-            scenario: Rc::new(scenario),
-            text,
-        }
-    }
-
-    /// The failure's title, which for a zone counts those of the cluster.
-    #[must_use]
-    pub fn title(&self, lang: Lang) -> String {
-        let racks = &self.scenario.config().racks;
-        match racks.iter().take(self.scenario.brokers().len()).insert_all::<BTreeSet<_>>().len() {
-            1 if self.name == Failure::ZONE_LOST.name => tradeoffs::only_zone_lost(lang),
-            count if self.name == Failure::ZONE_LOST.name && count != 2 => {
-                tradeoffs::one_zone_lost(lang, count)
-            }
-            _ => lang.pick(self.title.korean(), self.title.english()).to_owned(),
-        }
-    }
-
-    /// The title of a row that has this failure on two clusters, whose numbers of zones can differ.
-    #[must_use]
-    pub fn title_beside(&self, other: &FailureScenario, lang: Lang) -> String {
-        let title = self.title(lang);
-        if title == other.title(lang) { title } else { tradeoffs::any_zone_lost(lang) }
-    }
-
-    /// These settings without those that the scenario has anyway, so that equal runs have equal settings.
-    #[must_use]
-    pub fn settings(&self, settings: &Settings) -> Settings {
-        let mut fewest = settings.without_defaults(&self.scenario);
-        // `without_defaults` has shortened any other choice of a version.
-        if fewest.generation().is_some() {
-            fewest = fewest.with_shortest_kafka(&self.scenario);
-        }
-        fewest.with_acks(settings.acks().filter(|it| {
-            *it != Acks::All || settings.client().or(self.scenario.config().client).is_some()
-        }))
-    }
-
-    /// Whether two settings give the same run.
-    #[must_use]
-    pub fn plays_alike(&self, a: &Settings, b: &Settings) -> bool {
-        a == b || self.settings(&self.with_acks(*a)) == self.settings(&self.with_acks(*b))
-    }
-
-    /// These settings with the `acks` that their client has by default, unless they name one.
-    fn with_acks(&self, settings: Settings) -> Settings {
-        settings.with_acks(self.scenario.effective_settings(&settings).acks())
-    }
-
-    /// Plays it for its result.
-    #[must_use]
-    pub fn play(&self, settings: &Settings) -> Option<Assessment> {
-        Assessment::play(&self.scenario, self.settings(settings)).ok()
-    }
-}
+pub use failure::{FailureId, FailureScenario};
+pub(crate) use sentence::{failures, is_overloaded};
 
 /// Replication factor 3, minimum 2, unclean election off and `acks=all`, on the same cluster and release.
 #[must_use]
@@ -181,17 +99,24 @@ impl<'a> Column<'a> {
     /// What this column has and the other one does not, as a heading.
     #[must_use]
     pub fn title(self, other: Column<'_>, lang: Lang) -> String {
-        let [own, other] = [self, other].map(Column::played);
-        short_differences((other.0, &other.1), (own.0, &own.1), lang)
+        short_differences(&other.setup(), &self.setup(), lang)
     }
 
     /// Whether both columns write the same records, so that their amounts can be compared.
     #[must_use]
     pub fn has_workload_of(self, other: Column<'_>) -> bool {
-        let [own, theirs] = [self, other].map(|column| &*column.healthy().scenario);
-        let write_rate = |scenario| Load::of(scenario).map(|load| load.write_rate);
-        self.has_cluster_of(other)
-            || own.has_comparable_cluster(theirs) && write_rate(own) == write_rate(theirs)
+        let traffic = |column: Column<'_>| {
+            let mut script = column.healthy().scenario.script().iter();
+            let plan = script.find_map(|statement| statement.action.command()?.traffic_plan())?;
+            Some(plan.bytes.ok_or(plan.traffic.rate))
+        };
+        traffic(self) == traffic(other)
+    }
+
+    /// The failure of a row, unless its zone is not one of this column's.
+    #[must_use]
+    pub fn failure(self, id: &FailureId) -> Option<&'a FailureScenario> {
+        self.failures.iter().find(|failure| failure.id == *id)
     }
 
     pub(crate) fn has_cluster_of(self, other: Column<'_>) -> bool {
@@ -202,10 +127,30 @@ impl<'a> Column<'a> {
         &self.failures[0]
     }
 
-    /// The healthy scenario, and the settings with the `acks` that are in force.
-    fn played(self) -> (&'a Scenario, Settings) {
+    /// Its settings with every one that its cluster implies.
+    #[must_use]
+    pub fn explicit_settings(self) -> Settings {
+        let scenario = &self.healthy().scenario;
+        let brokers = scenario.is_own_cluster().then(|| scenario.brokers().len() as u8);
+        self.settings.with_brokers(self.settings.brokers().or(brokers))
+    }
+
+    /// Its setup, with the `acks` that are in force.
+    #[must_use]
+    pub fn setup(self) -> Setup {
+        let scenario = &self.healthy().scenario;
         let settings = self.healthy().with_acks(self.settings);
-        (&self.healthy().scenario, settings.with_acks(settings.acks().or(Some(Acks::All))))
+        let mut script = scenario.script().iter();
+        let scripted =
+            script.find_map(|it| Some(it.action.command()?.traffic_plan()?.traffic.acks));
+        Setup::new(scenario, settings.with_acks(settings.acks().or(scripted)))
+    }
+
+    /// Its setup as the pin of a link. Without a cluster, it has that of the failures' own files.
+    #[must_use]
+    pub fn written(self) -> WrittenSetup {
+        let cluster = Some(Rc::clone(&self.healthy().scenario)).filter(|it| it.is_own_cluster());
+        WrittenSetup { settings: self.healthy().settings(&self.settings), cluster }
     }
 }
 
@@ -216,7 +161,7 @@ pub struct Row<'a> {
     pub failure: &'a FailureScenario,
     /// Its result in the column in question.
     pub cell: Assessment,
-    /// Its result in the other column.
+    /// Its result in the other column, or its own again if that does not have the zone.
     pub reference: Assessment,
 }
 
@@ -235,23 +180,30 @@ impl<'a> FailureResults<'a> {
     #[must_use]
     pub fn scenarios(cluster: Option<&Scenario>) -> Vec<FailureScenario> {
         let failures = [&Failure::NONE].into_iter().chain(Failure::COMPARED);
-        failures.map(|failure| FailureScenario::new(*failure, cluster)).collect()
+        failures.flat_map(|failure| FailureScenario::rows(*failure, cluster)).collect()
     }
 
-    /// Compares two columns with the same failures; `None` while `result` lacks a run.
+    /// Compares a column with another; `None` while `result` lacks a run.
     pub fn new(
         own: Column<'a>,
         reference: Column<'a>,
         result: impl Fn(&FailureScenario, &Settings) -> Option<Assessment>,
     ) -> Option<FailureResults<'a>> {
         let is_same = own.has_cluster_of(reference) && own.settings == reference.settings;
-        let mut rows = own.failures.iter().zip(reference.failures).map(|(failure, other)| {
+        let mut rows = own.failures.iter().map(|failure| {
             let cell = result(failure, &own.settings)?;
-            let reference = if is_same { cell } else { result(other, &reference.settings)? };
+            let other = reference.failure(&failure.id).filter(|_| !is_same);
+            let reference = other.map_or(Some(cell), |other| result(other, &reference.settings))?;
             Some(Row { failure, cell, reference })
         });
         let healthy = rows.next()??;
         Some(FailureResults { own, reference, healthy, rows: rows.collect::<Option<_>>()? })
+    }
+
+    /// The column in question.
+    #[must_use]
+    pub fn own(&self) -> Column<'a> {
+        self.own
     }
 
     /// A failure that tells the two settings apart better than the one that is shown.

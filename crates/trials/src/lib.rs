@@ -6,3 +6,4 @@ pub mod caveats;
 pub mod comparison;
 pub mod grid;
 pub mod stress;
+pub mod table;

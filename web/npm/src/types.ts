@@ -23,7 +23,7 @@ export interface StressOptions extends Pick<Settings, "generation" | "kafka" | "
 }
 
 export interface RenderOptions {
-  /** The settings of a second run, which is drawn beside it as "Before". */
+  /** The settings of a second run, which is drawn beside it as "Before". A string can have the `cluster` of a link too. */
   before?: Settings | string;
   /** An object, or the form of a link: `rf=3&min=2`. */
   settings?: Settings | string;

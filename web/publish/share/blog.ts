@@ -32,7 +32,7 @@ function scriptButton(base: string, lang: Lang): HTMLElement {
 function block({ subject, controls, atMoment }: Choices): HTMLElement {
   const messages = MESSAGES[subject.lang];
   if (subject.kind === "figure" && subject.settings === "" && subject.before === undefined) {
-    const field = copyField(subject.player.withControls(subject.text, controls).trim(), messages);
+    const field = copyField(subject.player.withControls(subject.player.onShownSide(subject.text), controls).trim(), messages);
     return element("div", {}, field, atMoment ? element("p", { class: "warning" }, messages.blockFromStart) : "");
   }
   return element("p", { class: "warning" }, ...subject.editorUrl ? [messages.blockNeedsFigure, " ", makeFigureLink(subject)] : [messages.noText]);

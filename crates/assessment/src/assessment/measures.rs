@@ -350,7 +350,9 @@ impl Assessment {
                     if measure == Measure::WithoutReads { self.short_transactions } else { 0 };
                 let time = number.saturating_sub(ordinary);
                 outages.waits_for.is_some()
-                    || outages.count > 0 && time >= OUTAGE_MS && !self.is_one_election(time)
+                    || outages.count > 0
+                        && time >= OUTAGE_MS
+                        && (outages.ending.repair().is_some() || !self.is_one_election(time))
             }
             (Measure::AckTime, _) => self.slow_ack().is_some(),
             // A broker that a script leaves down is no harm without sizes either.

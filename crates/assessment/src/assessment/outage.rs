@@ -2,20 +2,24 @@
 
 use std::ops::Range;
 
+use arrayvec::ArrayString;
+use highwater_engine::ledger::ProduceOutcome;
 use highwater_engine::obstacle::Obstacle;
 use highwater_engine::read_obstacle::ReadObstacle;
 use highwater_engine::{Cluster, Node, PartitionId};
-use highwater_protocol::BrokerId;
 use highwater_protocol::lag::Millis;
 use highwater_protocol::leader::effective_min_isr;
 use highwater_protocol::produce::{Acks, admit};
-use highwater_scenario::availability::{OutageCause, Service, merged};
-use highwater_scenario::outcome::user_partitions;
+use highwater_scenario::Timeline;
+use highwater_scenario::availability::{OutageCause, Repair, Service, merged};
+use highwater_scenario::outcome::{is_data, user_partitions};
 use serde::{Deserialize, Serialize};
 
-use super::{LONG_OUTAGE_MS, OUTAGE_MS};
+use super::{Ending, LONG_OUTAGE_MS, OUTAGE_MS};
 
 type Period = (Range<Millis>, Service);
+/// Reads the part of a service that is about writes, or the one that is about reads.
+type Reading<T> = fn(&Service) -> Option<T>;
 
 /// The outages of writes, or those of reads.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default, Serialize, Deserialize)]
@@ -27,16 +31,17 @@ pub struct Outages {
     pub below_minimum: Millis,
     /// The cause of nine tenths of their time, if one cause has that share.
     pub cause: Option<OutageCause>,
-    /// Whether the only outage lasted until a majority of the controllers was started again.
-    pub ends_with_quorum: bool,
+    /// How they have ended.
+    pub ending: Ending,
     /// What the last outage waits for, if the run ends during it.
     pub waits_for: Option<WaitsFor>,
 }
 
 impl Outages {
     pub(super) fn of(
+        run: &Timeline,
         periods: &[Period],
-        outage: fn(&Service) -> Option<OutageCause>,
+        (outage, repair): (Reading<OutageCause>, Reading<Repair>),
         waits_for: Option<WaitsFor>,
     ) -> Outages {
         let stops = outage_periods(periods, outage);
@@ -50,7 +55,10 @@ impl Outages {
         let counted = Vec::from_iter(stops.iter().filter(|stop| length(stop) >= least));
         Outages {
             count: counted.len() as u32,
-            ends_with_quorum: matches!(counted[..], [only] if ends_with_quorum(periods, only)),
+            ending: match waits_for {
+                Some(_) => Ending::Unknown,
+                None => Ending::of(run, periods, &counted, repair),
+            },
             longest,
             cause: [
                 OutageCause::NoLeader,
@@ -69,16 +77,17 @@ impl Outages {
     }
 }
 
-/// Whether the controllers had no majority for most of an outage, and it ended soon after their return.
-fn ends_with_quorum(periods: &[Period], outage: &Range<Millis>) -> bool {
-    let without_quorum = || {
-        let periods = periods.iter().filter(|(_, service)| service.lacks_quorum);
-        periods.map(|(period, _)| period).filter(|period| outage.contains(&period.start))
+/// Whether every write was acknowledged outside the outages of writes.
+pub(super) fn is_producer_idle(state: &Cluster, periods: &[Period]) -> bool {
+    let (ledger, outages) = (state.ledger(), outage_periods(periods, |it| it.write_outage));
+    let meets_outage = |(sent, latency): (Millis, Millis)| {
+        outages
+            .iter()
+            .any(|it| length(it) >= OUTAGE_MS && sent < it.end && it.start < sent + latency)
     };
-    let recovery =
-        without_quorum().next_back().map_or(0, |last| outage.end.saturating_sub(last.end));
-    (1..LONG_OUTAGE_MS).contains(&recovery)
-        && 2 * without_quorum().map(length).sum::<Millis>() >= length(outage)
+    let mut data = ledger.batches().filter(|(_, batch)| is_data(state, batch));
+    data.all(|(_, batch)| matches!(batch.outcome, ProduceOutcome::Acked(_)))
+        && !ledger.ack_latencies().any(meets_outage)
 }
 
 /// Whether stops are long or frequent enough to be an outage. The changes of leaders in a rolling restart are not.
@@ -133,12 +142,20 @@ fn length(period: &Range<Millis>) -> Millis {
 /// What has to happen before an outage can end.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize)]
 pub enum WaitsFor {
-    /// The return of the broker with this id.
-    Broker(u32),
-    /// The return of so many of the brokers that are down.
-    Brokers(u32),
-    /// The return of one of the replicas that can be elected.
-    EligibleReplica,
+    /// The return of so many brokers that are down, and their ids unless there are more than four.
+    Brokers {
+        needed: u8,
+        ids: [Option<u32>; 4],
+    },
+    /// The return of a zone in which every node is down. It can hold the majority of the controllers.
+    Zone {
+        name: ArrayString<ZONE_NAME_MAX>,
+        holds_majority: bool,
+    },
+    /// The return of a majority of the controllers.
+    Quorum,
+    /// A broker that is cut off has to be reconnected.
+    Network,
     /// An active controller, which alone can change the leader or the ISR.
     Controller,
     /// A leader that works.
@@ -162,7 +179,29 @@ pub enum WaitsFor {
     FasterLeader,
 }
 
+/// The bytes of the longest `broker.rack` that a scenario can have.
+const ZONE_NAME_MAX: usize = 40;
+
 impl WaitsFor {
+    /// A repair, with the names that its nodes have in this cluster.
+    pub(super) fn repair(state: &Cluster, repair: Repair) -> WaitsFor {
+        match repair {
+            Repair::Rack { rack, holds_majority } => {
+                let name = state.config().rack_name(rack);
+                let name = &name[..name.floor_char_boundary(ZONE_NAME_MAX)];
+                WaitsFor::Zone { name: ArrayString::from(name).unwrap_or_default(), holds_majority }
+            }
+            Repair::Quorum => WaitsFor::Quorum,
+            Repair::Network => WaitsFor::Network,
+            Repair::Brokers { down, needed } => {
+                let mut ids = down.iter().map(|id| state.node_ids().get(id));
+                let first = std::array::from_fn(|_| ids.next());
+                let ids = if ids.next().is_none() { first } else { [None; 4] };
+                WaitsFor::Brokers { needed: needed as u8, ids }
+            }
+        }
+    }
+
     /// Whether the writes are too fast for a leader or its followers.
     #[must_use]
     pub fn is_overload(self) -> bool {
@@ -223,18 +262,10 @@ impl WaitsFor {
         client: Node,
         acks: Acks,
     ) -> Option<WaitsFor> {
-        let waits = Vec::from_iter(
-            partitions.filter_map(|id| WaitsFor::of_partition(state, id, client, acks)),
-        );
-        let first = *waits.first()?;
-        let needed = state
-            .brokers()
-            .iter()
-            .filter(|broker| waits.contains(&WaitsFor::Broker(state.node_ids().get(broker.id))));
-        Some(match needed.count() {
-            count @ 2.. => WaitsFor::Brokers(count as u32),
-            _ => first,
-        })
+        let stopped = Vec::from_iter(partitions);
+        let wait =
+            stopped.iter().find_map(|id| WaitsFor::of_partition(state, *id, client, acks))?;
+        Some(Repair::of(state, &stopped, acks).map_or(wait, |it| WaitsFor::repair(state, it)))
     }
 
     fn of_partition(
@@ -273,9 +304,10 @@ impl WaitsFor {
             }
             Some(_) if lacks_controller => Some(WaitsFor::Controller),
             Some(Obstacle::TooFewInSync { min, .. }) => WaitsFor::minimum(state, id, min),
-            Some(Obstacle::NoLeader | Obstacle::LeaderDown(_)) => WaitsFor::election(state, id),
             Some(
-                Obstacle::LeaderFrozen(_)
+                Obstacle::NoLeader
+                | Obstacle::LeaderDown(_)
+                | Obstacle::LeaderFrozen(_)
                 | Obstacle::LeaderDiskFault(_)
                 | Obstacle::FencedLeader(_)
                 | Obstacle::LeaderUnaware(_)
@@ -292,31 +324,12 @@ impl WaitsFor {
         {
             return None;
         }
-        let (down, running): (Vec<BrokerId>, Vec<BrokerId>) =
-            partition.replicas.iter().partition(|replica| is_down(state, **replica));
-        Some(match (minimum.saturating_sub(running.len()), &down[..]) {
-            (0, _) => WaitsFor::LargerIsr,
-            (needed, _) if needed > down.len() => WaitsFor::LowerMinimum,
-            (_, [only]) => WaitsFor::Broker(state.node_ids().get(*only)),
-            (needed, _) => WaitsFor::Brokers(needed as u32),
+        Some(if partition.replicas.len() < minimum {
+            WaitsFor::LowerMinimum
+        } else {
+            WaitsFor::LargerIsr
         })
     }
-
-    fn election(state: &Cluster, id: PartitionId) -> Option<WaitsFor> {
-        let partition = state.registration(id)?;
-        let candidates =
-            Vec::from_iter(partition.leader_candidates(state.elects_uncleanly(id)).iter());
-        let are_down = candidates.iter().all(|replica| is_down(state, *replica));
-        Some(match candidates[..] {
-            [only] if are_down => WaitsFor::Broker(state.node_ids().get(only)),
-            [_, ..] if are_down => WaitsFor::EligibleReplica,
-            _ => WaitsFor::Leader,
-        })
-    }
-}
-
-fn is_down(state: &Cluster, id: BrokerId) -> bool {
-    state.broker(id).is_none_or(|broker| !broker.is_up())
 }
 
 /// The minimum of a partition whose ISR is below it in the controller's metadata.

@@ -1,9 +1,13 @@
 //! The length of an outage in words.
 
+use highwater_messages::step::list;
 use highwater_messages::{Lang, assessment as words, capacity, consumers};
 use highwater_scenario::availability::OutageCause;
 
-use super::{OUTAGE_MS, Outages, WaitsFor, short_duration};
+use super::{
+    Assessment, Ending, LONG_OUTAGE_MS, Measure, OUTAGE_MS, Outages, WaitsFor, coarse_duration,
+    short_duration,
+};
 
 impl Outages {
     /// `for 10 s`, `until broker 1 returns`, or `twice, for 21 s in all`, with the cause of repeated outages.
@@ -13,8 +17,22 @@ impl Outages {
             return waits_for.text(lang);
         }
         let times = match self.count {
-            1 if self.ends_with_quorum => return words::until_quorum_returned(lang, total),
-            0 | 1 => return words::for_time(lang, total),
+            ..=1 => {
+                return match self.ending {
+                    Ending::Repaired { by, recovery: recovery @ LONG_OUTAGE_MS.., .. } => {
+                        words::until_and_after(lang, by.text(lang), coarse_duration(lang, recovery))
+                    }
+                    Ending::Repaired { by, .. } => {
+                        words::until_in_this_run(lang, by.text(lang), total)
+                    }
+                    Ending::ByItself => words::until_recovery(lang, total),
+                    Ending::WithRepair => words::for_at_least(lang, total),
+                    Ending::Unknown => words::for_time(lang, total),
+                };
+            }
+            count if let Some(repair) = self.ending.repair() => {
+                return words::several_until(lang, count, repair.text(lang), total);
+            }
             2 => words::twice(lang, total),
             count => words::several_times(
                 lang,
@@ -33,6 +51,44 @@ impl Outages {
             | None => times,
         }
     }
+
+    /// The same without a time that the script has chosen.
+    #[must_use]
+    pub fn own_extent(self, total: &str, lang: Lang) -> String {
+        match self.ending {
+            Ending::Repaired { by, recovery: ..LONG_OUTAGE_MS, .. } => by.text(lang),
+            Ending::Repaired { .. } => Outages { count: 1, ..self }.extent(total, lang),
+            Ending::Unknown | Ending::ByItself | Ending::WithRepair => self.extent(total, lang),
+        }
+    }
+}
+
+impl Assessment {
+    /// How the outage of writes or of reads ends, as a clause without a time that the script has chosen.
+    #[must_use]
+    pub fn describe_ending(&self, measure: Measure, lang: Lang) -> String {
+        let (outages, time) = (self.outages(measure).unwrap_or_default(), self.number(measure));
+        let time = short_duration(lang, time);
+        let extent = outages.own_extent(&time, lang);
+        match (measure, outages.ending) {
+            (Measure::WithoutReads, Ending::Repaired { .. })
+                if outages.cause == Some(OutageCause::BelowMinimum) =>
+            {
+                words::minimum_blocks_reads(lang, extent)
+            }
+            (Measure::WithoutReads, Ending::Repaired { .. }) => words::reads_stop(lang, extent),
+            (_, Ending::Repaired { .. }) if self.is_producer_idle => {
+                words::unavailable(lang, extent)
+            }
+            (_, Ending::Repaired { .. }) => words::writes_stop(lang, extent),
+            (Measure::WithoutWrites, Ending::ByItself)
+                if outages.count == 1 && !self.is_producer_idle =>
+            {
+                words::resume_by_themselves(lang, time)
+            }
+            _ => self.describe(measure, lang),
+        }
+    }
 }
 
 impl WaitsFor {
@@ -40,10 +96,20 @@ impl WaitsFor {
     #[must_use]
     pub fn text(self, lang: Lang) -> String {
         match self {
-            WaitsFor::Broker(id) => words::until_broker(lang, id),
-            WaitsFor::Brokers(1) => words::until_any_broker(lang),
-            WaitsFor::Brokers(count) => words::until_brokers(lang, count),
-            WaitsFor::EligibleReplica => words::until_eligible_replica(lang),
+            WaitsFor::Brokers { needed, ids } => {
+                let ids = Vec::from_iter(ids.iter().flatten().map(u32::to_string));
+                match (&ids[..], usize::from(needed)) {
+                    ([], 1) => words::until_any_broker(lang),
+                    ([], count) => words::until_brokers(lang, count),
+                    ([only], _) => words::until_broker(lang, only),
+                    ([others @ .., last], 1) => words::until_one_of(lang, others.join(", "), last),
+                    (_, count) if count == ids.len() => words::until_all_of(lang, list(lang, &ids)),
+                    (_, count) => words::until_some_of(lang, count, list(lang, &ids)),
+                }
+            }
+            WaitsFor::Zone { name, .. } => words::until_zone(lang, name.as_str()),
+            WaitsFor::Quorum => words::until_quorum(lang),
+            WaitsFor::Network => words::until_network(lang),
             WaitsFor::Controller => words::until_controller(lang),
             WaitsFor::Leader => words::until_leader(lang),
             WaitsFor::LargerIsr => words::until_larger_isr(lang),

@@ -13,9 +13,9 @@ use highwater_scenario::sweep::Position;
 use highwater_scenario::{Settings, Timeline};
 use serde::{Deserialize, Serialize};
 
-/// The settings that a run starts with.
+/// What a comparison needs to know about the setup of a run.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize)]
-pub struct Setup {
+pub struct SetupSummary {
     /// Unclean election counts as off in a release that ignores the setting.
     pub topic: Position,
     /// The settings of the topic in a mirror's target.
@@ -34,6 +34,8 @@ pub struct Setup {
     pub(crate) retries: Option<u32>,
     /// Whether the script turns `enable.idempotence` off.
     pub(crate) disables_idempotence: bool,
+    /// The bytes and the records per second with which the traffic starts.
+    pub(crate) workload: (u64, u32),
     /// A digest of all settings but the replication factor and the minimum.
     pub(crate) others: u32,
 }
@@ -47,9 +49,9 @@ enum AcksDefinition {
     All,
 }
 
-impl Default for Setup {
-    fn default() -> Setup {
-        Setup {
+impl Default for SetupSummary {
+    fn default() -> SetupSummary {
+        SetupSummary {
             topic: position(&Settings::NONE),
             target: None,
             acks: Acks::All,
@@ -59,15 +61,16 @@ impl Default for Setup {
             controllers: 0,
             retries: None,
             disables_idempotence: false,
+            workload: (0, 0),
             others: 0,
         }
     }
 }
 
-impl Setup {
+impl SetupSummary {
     /// The setup of a run under `settings`, which are its own or give the same events.
     #[must_use]
-    pub fn of(run: &Timeline, settings: &Settings) -> Setup {
+    pub fn of(run: &Timeline, settings: &Settings) -> SetupSummary {
         let (scenario, acks) = (run.model(), run.acks());
         let settings = scenario.effective_settings(&settings.in_force(scenario));
         let mut others = StableHasher::new(0);
@@ -79,7 +82,8 @@ impl Setup {
         let mut topic = position(&settings);
         topic.unclean &= run.last_clusters().source().kafka().supports_unclean_setting();
         let shape = ClusterShape::of(scenario);
-        Setup {
+        let plan = scenario.script().iter().find_map(|it| it.action.command()?.traffic_plan());
+        SetupSummary {
             topic,
             racks: [shape.racks, shape.racks + shape.tie_breakers].map(|count| count as u8),
             controllers: shape.controllers as u8,
@@ -89,6 +93,10 @@ impl Setup {
             acks,
             weakest_acks: run.weakest_acks(),
             is_tiered: run.last_clusters().source().config().has_tiered_topics(),
+            workload: plan.map_or((0, 0), |plan| match plan.bytes {
+                Some(bytes) => (bytes, 0),
+                None => (0, plan.traffic.rate),
+            }),
             others: others.finish() as u32,
         }
     }

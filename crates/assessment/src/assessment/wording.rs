@@ -64,8 +64,6 @@ pub struct Details<'a> {
     pub lost_record: Option<&'a str>,
     /// Whether the controller falls back on a last leader that has lost its log.
     pub elects_empty_leader: bool,
-    /// Whether the outage lasts for as long as a broker stays away.
-    pub waits_for_restart: bool,
 }
 
 /// What happened to the records.
@@ -208,6 +206,9 @@ impl Assessment {
             {
                 capacity::writes_pile_up_at_leader(lang)
             }
+            (Measure::WithoutWrites, _) if self.is_producer_idle => {
+                words::unavailable(lang, self.writes.extent(&time, lang))
+            }
             (Measure::WithoutWrites, _) => self
                 .with_partitioning(words::writes_stop(lang, self.writes.extent(&time, lang)), lang),
             (Measure::WithoutReads, _)
@@ -300,7 +301,7 @@ impl Assessment {
         let Outages { below_minimum, waits_for, .. } = self.reads;
         let for_other_causes = self.outcome.without_reads.saturating_sub(below_minimum);
         below_minimum >= OUTAGE_MS
-            && waits_for.is_none()
+            && waits_for.or(self.reads.ending.repair()).is_none()
             && !times_differ(for_other_causes, self.outcome.without_writes)
     }
 
@@ -355,7 +356,17 @@ impl Assessment {
     /// `Records: nothing is lost`
     #[must_use]
     pub fn records_line(&self, details: Details<'_>, lang: Lang) -> ResultLine {
-        ResultLine::new(self.records_severity(), result::records(lang), self.records(details, lang))
+        // A loss is one harm to the records among others, such as replicas that diverge.
+        let others = self.harms(Harm::Records).filter(|harm| {
+            self.outcome.lost > 0
+                && !self.loses_metadata()
+                && !self.outcome.has_failed_over()
+                && ![Measure::Lost, Measure::ConsumedRecordLost].contains(harm)
+                && !self.repeats_another(*harm)
+        });
+        let others = others.map(|harm| self.describe(harm, lang));
+        let text = words::join(lang, [self.records(details, lang)].into_iter().chain(others));
+        ResultLine::new(self.records_severity(), result::records(lang), text)
     }
 
     /// Why the metadata is not safe in a run that has not lost it, as a clause.

@@ -2,13 +2,12 @@
 
 use highwater_engine::idempotence::Idempotence;
 use highwater_messages::{Lang, capacity, menus as words};
+use highwater_scenario::Setup;
 use highwater_scenario::own_cluster::ClusterShape;
 
-use super::Played;
-
 /// What a scenario's cluster has, and another one's does not.
-pub(super) fn differing(other: Played<'_>, own: Played<'_>, lang: Lang) -> Vec<String> {
-    if std::ptr::eq(other.0, own.0) {
+pub(super) fn differing(other: &Setup, own: &Setup, lang: Lang) -> Vec<String> {
+    if other.scenario.has_cluster_of(&own.scenario) {
         return Vec::new();
     }
     let [other, own] = [other, own].map(|played| names(played, lang));
@@ -16,7 +15,7 @@ pub(super) fn differing(other: Played<'_>, own: Played<'_>, lang: Lang) -> Vec<S
 }
 
 /// The number of consumers is left out, since it is a setting too.
-fn names((scenario, settings): Played<'_>, lang: Lang) -> Vec<String> {
+fn names(Setup { scenario, settings }: &Setup, lang: Lang) -> Vec<String> {
     let shape = ClusterShape::of(scenario);
     let brokers = match settings.brokers().map_or(shape.brokers, usize::from) {
         1 => words::one_broker(lang),

@@ -1,18 +1,17 @@
 //! The names of the settings in which two runs differ.
 
+use std::rc::Rc;
+
 use highwater_engine::mirror::Site;
 use highwater_messages::playground::Text;
 use highwater_messages::{Label, Lang, mirror, result, step, tiers, tradeoffs as words};
 use highwater_protocol::leader::effective_min_isr;
 use highwater_protocol::produce::Acks;
-use highwater_scenario::Settings;
 use highwater_scenario::model::Scenario;
-use highwater_scenario::settings::Setting;
+use highwater_scenario::settings::{Scope, Setting};
+use highwater_scenario::{Settings, Setup};
 
 use super::cluster;
-
-/// A scenario, and the settings under which it is played.
-pub type Played<'a> = (&'a Scenario, &'a Settings);
 
 /// The settings that differ, by Kafka's names.
 #[must_use]
@@ -22,12 +21,13 @@ pub fn differing_settings(
     now: &Settings,
     lang: Lang,
 ) -> String {
-    long_differences((scenario, before), (scenario, now), lang)
+    let before = Setup::new(&Rc::new(scenario.clone()), *before);
+    long_differences(&before, &before.with(*now), lang)
 }
 
 /// The same for two runs, whose clusters can differ too.
 #[must_use]
-pub fn long_differences(before: Played<'_>, now: Played<'_>, lang: Lang) -> String {
+pub fn long_differences(before: &Setup, now: &Setup, lang: Lang) -> String {
     let changed = differing(before, now, |_| false, by_kafka_name, lang);
     if changed.is_empty() {
         Label::TheseSettings.text(lang).to_owned()
@@ -41,17 +41,17 @@ pub(super) type Mixed = Vec<(Setting, Vec<u32>)>;
 
 /// What one setup has and another one does not, in as few words as a heading has room for.
 #[must_use]
-pub fn short_differences(other: Played<'_>, own: Played<'_>, lang: Lang) -> String {
+pub fn short_differences(other: &Setup, own: &Setup, lang: Lang) -> String {
     short_settings((other, &Mixed::new()), (own, &Mixed::new()), lang)
 }
 
 /// The same for two runs, whose scripts can change settings.
 pub(super) fn short_settings(
-    (other, mixed_before): (Played<'_>, &Mixed),
-    (own, mixed): (Played<'_>, &Mixed),
+    (other, mixed_before): (&Setup, &Mixed),
+    (own, mixed): (&Setup, &Mixed),
     lang: Lang,
 ) -> String {
-    let ((_, before), (scenario, now)) = (other, own);
+    let (before, Setup { scenario, settings: now }) = (&other.settings, own);
     let values =
         |mixed: &Mixed, setting| mixed.iter().find(|it| it.0 == setting).map(|it| it.1.clone());
     let also = |setting| {
@@ -106,12 +106,14 @@ fn by_kafka_name(setting: Setting, value: u32) -> String {
 }
 
 fn differing(
-    (scenario_before, before): Played<'_>,
-    (scenario, now): Played<'_>,
+    other: &Setup,
+    own: &Setup,
     also: impl Fn(Setting) -> bool,
     name: impl Fn(Setting, u32) -> String,
     lang: Lang,
 ) -> Vec<String> {
+    let Setup { scenario: scenario_before, settings: before } = other;
+    let Setup { scenario, settings: now } = own;
     let named = |scenario: &Scenario, settings: &Settings| {
         let lag = settings.config(scenario).timings.replica_lag_time_max;
         // The script has an `acks` for each write, so it is named only where it is overridden or a client weakens it.
@@ -120,9 +122,15 @@ fn differing(
             effective.acks().filter(|it| settings.client().is_some() && *it != Acks::All);
         effective.with_acks(settings.acks().or(of_client)).with_replica_lag_time_max(Some(lag))
     };
+    let effective_before = scenario_before.effective_settings(before);
     // Another client or release brings its own timeouts, which need no name of their own.
     let is_implied = |setting: Setting| {
-        setting.is_of_producer() && before.get(setting).or(now.get(setting)).is_none()
+        // So does a group or a mirror that only one run has.
+        let is_of_addition = (setting.is_of_group() || setting.row().scope == Scope::Mirror)
+            && setting != Setting::Consumers
+            && effective_before.get(setting).is_none();
+        (setting.is_of_producer() || is_of_addition)
+            && before.get(setting).or(now.get(setting)).is_none()
     };
     let (before, now) = (
         named(scenario_before, before),
@@ -130,7 +138,7 @@ fn differing(
     );
     let kafka = Some(now.kafka(scenario)).filter(|kafka| *kafka != before.kafka(scenario_before));
     // The names of two clusters include their numbers of brokers.
-    let names_brokers = !std::ptr::eq(scenario_before, scenario);
+    let names_brokers = !scenario_before.has_cluster_of(scenario);
     let others = now.iter().filter(|(setting, _)| !names_brokers || *setting != Setting::Brokers);
     let others = others.filter(|(setting, value)| {
         !setting.is_of_version() && (before.get(*setting) != Some(*value) || also(*setting))
@@ -139,7 +147,7 @@ fn differing(
     let kafka = kafka.map(|it| format!("Kafka {}", it.label()));
     kafka
         .into_iter()
-        .chain(cluster::differing((scenario_before, &before), (scenario, &now), lang))
+        .chain(cluster::differing(&other.with(before), &own.with(now), lang))
         .chain(others)
         .collect()
 }

@@ -7,7 +7,9 @@ use highwater_protocol::produce::Acks;
 use highwater_scenario::outcome::{BlockedBy, LostLogs};
 
 use super::{NotComparable, Risk, Tolerance, Weight};
-use crate::assessment::{Assessment, Measure, OUTAGE_MS, Undecided, Unit, WaitsFor, times_differ};
+use crate::assessment::{
+    Assessment, Ending, LONG_OUTAGE_MS, Measure, OUTAGE_MS, Undecided, Unit, WaitsFor, times_differ,
+};
 
 /// Mean waits that differ by less are the same: a few round trips take as long.
 const MEAN_WAIT_SMALL_MS: Millis = 100;
@@ -67,6 +69,9 @@ impl Direction<'_> {
         if !self.is_measured_alike(measure) {
             return false;
         }
+        if let Some(order) = self.by_repairs(measure) {
+            return order.is_gt();
+        }
         let is_noticeable = match (measure, high.unit) {
             // A script without traffic repairs at once, so even a short wait stands for one of any length.
             (Measure::WithoutLeader, _) if self.waits_for_a_broker() => true,
@@ -90,6 +95,31 @@ impl Direction<'_> {
                 Ordering::Equal
             })
             .is_gt()
+    }
+
+    /// The order of two outages of which one has waited for a repair. The script has chosen the length of that wait.
+    fn by_repairs(self, measure: Measure) -> Option<Ordering> {
+        let [worse, better] = [self.worse.outages(measure)?, self.better.outages(measure)?];
+        let order =
+            |own, other| if times_differ(own, other) { own.cmp(&other) } else { Ordering::Equal };
+        match (worse.ending, better.ending) {
+            _ if worse.waits_for.or(better.waits_for).is_some() => None,
+            (
+                Ending::Repaired { waited, recovery, .. },
+                Ending::Repaired { waited: other_wait, recovery: other_recovery, .. },
+            ) => {
+                // Under one script, a longer wait has begun at an earlier fault, or has needed a later repair.
+                let is_long = recovery.max(other_recovery) >= LONG_OUTAGE_MS;
+                let by_recovery =
+                    if is_long { order(recovery, other_recovery) } else { Ordering::Equal };
+                Some(by_recovery.then(order(waited, other_wait)))
+            }
+            // The time until such a repair is only a lower bound.
+            (Ending::ByItself, Ending::WithRepair) => Some(Ordering::Equal),
+            (Ending::Repaired { .. }, Ending::ByItself) => Some(Ordering::Greater),
+            (Ending::ByItself, Ending::Repaired { .. }) => Some(Ordering::Less),
+            _ => None,
+        }
     }
 
     /// The loss of a whole log, or an outage that has not ended, is worse than any number.
@@ -187,7 +217,11 @@ impl Direction<'_> {
                 let is_slower = worse.slow_ack().is_none()
                     || fast.ack_latency_p50 < slow.ack_latency_p50
                     || fast.ack_latency_p99 < slow.ack_latency_p99;
-                is_slower && !is_other_write && !may_hide_slow_acks
+                // A script's write that has waited for a repair was as slow as the script chose.
+                let has_waited = !worse.is_live
+                    && worse.writes.ending.repair().is_some()
+                    && worse.number(measure) >= OUTAGE_MS;
+                is_slower && !is_other_write && !may_hide_slow_acks && !has_waited
             }
             _ => true,
         }
@@ -248,7 +282,7 @@ impl Direction<'_> {
     }
 
     pub(super) fn weight(self, measure: Measure) -> Weight {
-        if self.is_hidden_in_better_run(measure) {
+        if self.is_hidden_in_better_run(measure) || self.gains_by_less_work(measure) {
             return Weight::HiddenInOtherRun;
         }
         let excess =
@@ -281,6 +315,29 @@ impl Direction<'_> {
             .copied()
             .find(|other| self.holds_for(*other))
             .map_or(Weight::Counts, Weight::CoveredBy)
+    }
+
+    /// Whether the better run has less to write, or has stopped its writes, and the measure grows with the writes.
+    fn gains_by_less_work(self, measure: Measure) -> bool {
+        let Direction { better, worse, .. } = self;
+        let is_of_readers = matches!(
+            measure,
+            Measure::GroupFallsBehind
+                | Measure::GroupStopped
+                | Measure::LongestWait
+                | Measure::MeanWait
+                | Measure::Reprocessed
+                | Measure::MirrorFallsBehind
+        );
+        let [fewer, more] = [better, worse].map(|run| run.number(Measure::Acknowledged));
+        let has_stopped =
+            fewer < more - more / 4 && self.reversed().holds_for(Measure::WithoutWrites);
+        let is_of_design =
+            matches!(measure, Measure::Storage | Measure::MetadataLost | Measure::QuorumLost)
+                || matches!(measure, Measure::Lost | Measure::WithoutWrites)
+                    && !Risk::all(worse, better).is_empty();
+        is_of_readers && has_stopped
+            || better.setup.workload < worse.setup.workload && !is_of_design
     }
 
     fn is_hidden_in_better_run(self, measure: Measure) -> bool {

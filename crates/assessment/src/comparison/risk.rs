@@ -8,7 +8,7 @@ use highwater_scenario::Settings;
 use highwater_scenario::link::Link;
 use highwater_scenario::sweep::Position;
 
-use crate::assessment::{Assessment, Setup};
+use crate::assessment::{Assessment, SetupSummary};
 
 /// A harm that one run's settings or cluster allow, and the other's do not.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -43,7 +43,7 @@ impl Example {
         Link {
             slug: self.failure.to_owned(),
             settings: self.weaker.over(&latest),
-            before: Some(self.stronger.over(&latest)),
+            before: Some(self.stronger.over(&latest).into()),
             ..Link::default()
         }
     }
@@ -74,7 +74,7 @@ impl Risk {
             .collect()
     }
 
-    fn of_cluster(own: &Setup, other: &Setup) -> impl Iterator<Item = Risk> + use<> {
+    fn of_cluster(own: &SetupSummary, other: &SetupSummary) -> impl Iterator<Item = Risk> + use<> {
         let has_fewer_racks =
             own.racks.iter().zip(other.racks).any(|(own, other)| *own.max(&1) < other);
         let has_fewer_retries =

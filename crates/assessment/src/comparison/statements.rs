@@ -24,7 +24,7 @@ pub enum Statement {
     Risk(Risk),
     /// A failover has lost nothing, although no ack waits for the mirror.
     UnmirroredAtRisk,
-    /// Both runs have the same harm to their records, the same outage of reads, or the same delay of a group.
+    /// Both runs have this harm.
     InBothRuns(Measure),
     /// Only the present run has this harm to its records, although the other one has escaped it by timing alone.
     OnlyNow(Measure),
@@ -110,22 +110,25 @@ impl Comparison {
             }
             _ => {}
         }
-        if still_stops_reads {
-            statements.push(Statement::InBothRuns(Measure::WithoutReads));
-        }
-        // A delay that has ended is left out beside another harm.
-        if !has_harm || now.stalled_group().is_some() {
-            statements.extend(self.shared_delay().map(Statement::InBothRuns));
-        }
+        let shared =
+            self.shared_harms().filter(|harm| *harm != Measure::WithoutReads || !still_stops_reads);
+        let shared = still_stops_reads.then_some(Measure::WithoutReads).into_iter().chain(shared);
+        statements.extend(shared.map(Statement::InBothRuns));
         statements.extend(risks.into_iter().map(Statement::Risk));
         statements
     }
 
-    /// The delay of a group that the change neither causes nor fixes. A result without it would look safe.
-    pub(super) fn shared_delay(&self) -> Option<Measure> {
-        let delay = self.now.group_delay()?;
-        let is_compared = delay != Measure::GroupStopped && self.differs_in(Measure::LongestWait);
-        (self.before.harm(delay).is_some() && !is_compared).then_some(delay)
+    /// The harms to the service that the change neither causes nor fixes. A result without them would look safe.
+    pub(super) fn shared_harms(&self) -> impl Iterator<Item = Measure> {
+        self.now.harms(Harm::Service).filter(|harm| {
+            let is_compared = match harm {
+                Measure::GroupFallsBehind => self.differs_in(Measure::LongestWait),
+                Measure::WithoutReads => self.differs_in(Measure::WithoutWrites),
+                _ => false,
+            };
+            self.before.harm(*harm).is_some()
+                && !(is_compared || self.differs_in(*harm) || self.now.repeats_another(*harm))
+        })
     }
 
     /// A short line has every harm of the worst kind, failed writes, the repeats after lost commits, and otherwise

@@ -9,8 +9,8 @@ use highwater_scenario::availability::OutageCause;
 
 use super::{Comparison, Length, NotComparable, Statement};
 use crate::assessment::{
-    Details, Harm, Measure, OUTAGE_MS, ResultLine, SLOW_ACK_MS, Severity, Undecided, Unit,
-    coarse_duration, short_duration, times_differ, wait_time,
+    Details, Ending, Harm, LONG_OUTAGE_MS, Measure, OUTAGE_MS, ResultLine, SLOW_ACK_MS, Severity,
+    Undecided, Unit, coarse_duration, short_duration, times_differ, wait_time,
 };
 
 impl Comparison {
@@ -42,9 +42,12 @@ impl Comparison {
         }
         if self.is_same() {
             let mut same = ResultLine::short(Severity::Unknown, result::same(lang));
-            if let Some(delay) = self.shared_delay() {
+            let shared = self.shared_harms().map(|harm| self.describe_shared(harm, lang));
+            if let harms = words::join(lang, shared)
+                && !harms.is_empty()
+            {
                 same.severity = Severity::Outage;
-                same.text = consumers::in_both(lang, self.describe_shared(delay, lang));
+                same.text = consumers::in_both(lang, harms);
             }
             return match now.records_line(details, lang) {
                 records if risks.is_empty() => [same, records],
@@ -93,13 +96,18 @@ impl Comparison {
             Statement::AvoidsOneCopy => result::no_one_copy(lang),
             Statement::Risk(risk) => risk.text(lang),
             Statement::UnmirroredAtRisk => mirror::still_at_risk(lang),
-            Statement::InBothRuns(Measure::Lost)
-                if self.before.loses_without_ack != self.now.loses_without_ack =>
-            {
-                words::in_both_runs(lang, self.now.short_loss(lang))
-            }
             Statement::InBothRuns(measure) => {
-                words::in_both_runs(lang, self.describe_shared(measure, lang))
+                let is_named_alike = self.before.loses_without_ack == self.now.loses_without_ack;
+                let harm = match measure {
+                    Measure::Lost if !is_named_alike => self.now.short_loss(lang),
+                    _ => self.describe_shared(measure, lang),
+                };
+                // The first of several says it for all.
+                let previous = statements.iter().take_while(|it| *it != statement).last();
+                match previous {
+                    Some(Statement::InBothRuns(_)) => harm,
+                    _ => words::in_both_runs(lang, harm),
+                }
             }
             Statement::Undecided => {
                 self.now.metadata_risk(lang).unwrap_or_else(|| words::loss_undecided(lang))
@@ -126,7 +134,10 @@ impl Comparison {
             && self.now.reads.below_minimum > 0
         {
             let time = short_duration(lang, self.now.number(measure));
-            return words::reads_stop(lang, self.now.reads.extent(&time, lang));
+            return words::reads_stop(lang, self.now.reads.own_extent(&time, lang));
+        }
+        if self.now.outages(measure).is_some_and(|outages| outages.ending.repair().is_some()) {
+            return self.now.describe_ending(measure, lang);
         }
         let [old, new] = [&self.before, &self.now].map(|run| run.number(Measure::LongestWait));
         let [shorter, longer] = [old.min(new), old.max(new)].map(|wait| wait_time(lang, wait));
@@ -153,17 +164,18 @@ impl Comparison {
         let (old, new) = (before.number(measure), now.number(measure));
         let (old_time, new_time) = (short_duration(lang, old), short_duration(lang, new));
         match measure {
-            Measure::WithoutWrites | Measure::WithoutReads => {
-                self.describe_outage(measure, details, lang)
-            }
+            Measure::WithoutWrites | Measure::WithoutReads => self.describe_outage(measure, lang),
             Measure::WithoutLeader
                 if new < old
                     && times_differ(old, new)
                     && before.without_new_records() < now.without_new_records() + OUTAGE_MS =>
             {
-                consumers::only_old_records(lang, short_duration(lang, old - new))
+                consumers::only_old_records(lang)
             }
-            Measure::WithoutLeader if times_differ(old, new) => {
+            Measure::WithoutLeader
+                if times_differ(old, new)
+                    && [before, now].iter().all(|run| run.reads.ending.repair().is_none()) =>
+            {
                 words::leaderless(lang, new_time, old_time)
             }
             Measure::WithoutLeader if new < old => result::leader_sooner(lang),
@@ -276,7 +288,37 @@ impl Comparison {
         result::was(lang, loss, self.before.short_loss(lang))
     }
 
-    fn describe_outage(&self, measure: Measure, details: Details<'_>, lang: Lang) -> String {
+    /// Two outages of which one has waited for a repair, without the time that the script has chosen for that.
+    fn describe_repairs(&self, measure: Measure, lang: Lang) -> String {
+        let [old, new] = [&self.before, &self.now].map(|run| run.describe_ending(measure, lang));
+        let endings =
+            [&self.before, &self.now].map(|run| run.outages(measure).unwrap_or_default().ending);
+        let is_worse = self.difference(measure).is_some_and(|difference| difference.is_worse_now);
+        let outage =
+            if measure == Measure::WithoutReads { words::read_outage } else { words::write_outage };
+        match endings {
+            [
+                Ending::Repaired { by, start: former_start, recovery: ..LONG_OUTAGE_MS, .. },
+                Ending::Repaired { start, recovery: ..LONG_OUTAGE_MS, .. },
+            ] => match (
+                is_worse,
+                self.now.is_live
+                    && times_differ(start, former_start)
+                    && is_worse == (start < former_start),
+            ) {
+                (true, true) => words::stops_earlier(lang, new),
+                (true, false) if old == new => words::waits_for_more(lang, new),
+                (true, false) => words::waits_longer(lang, new, by.text(lang)),
+                (false, true) => words::stops_later(lang, outage(lang)),
+                (false, false) if old == new => words::shorter(lang, outage(lang)),
+                (false, false) => words::waits_less(lang, outage(lang), by.text(lang)),
+            },
+            _ if self.before.number(measure) < OUTAGE_MS => new,
+            _ => result::was(lang, new, old),
+        }
+    }
+
+    fn describe_outage(&self, measure: Measure, lang: Lang) -> String {
         let runs = [&self.before, &self.now];
         let [old, new] = runs.map(|run| run.outages(measure).unwrap_or_default());
         let [old_total, new_total] = runs.map(|run| run.number(measure));
@@ -290,6 +332,9 @@ impl Comparison {
             (Some(_), None) if is_of_writes => result::resume(lang),
             (Some(_), None) if new_total == 0 => alone,
             (Some(_), None) => words::reads_resume(lang),
+            _ if old.ending.repair().or(new.ending.repair()).is_some() => {
+                self.describe_repairs(measure, lang)
+            }
             _ if new_total < old_total && is_of_writes => {
                 result::shorter_outage(lang, new_time, old_time)
             }
@@ -318,13 +363,6 @@ impl Comparison {
                 }
             }
             _ if !is_of_writes => result::read_outage(lang, new_time, old_time),
-            // The script decides when the broker returns, so the difference of the two times is not the cost.
-            _ if details.waits_for_restart && old_total >= OUTAGE_MS => {
-                result::outage_until_restart_not_only(lang, old_time)
-            }
-            _ if details.waits_for_restart => {
-                result::outage_until_restart(lang, new_time, old_time)
-            }
             _ => result::outage(lang, new_time, old_time),
         }
     }

@@ -191,6 +191,6 @@ fn a_figure_shows_writes_succeed_wherever_its_result_says_so() {
     for text in [&cut, Failure::named("stale-and-empty-return").unwrap().text()] {
         let scenes = english(text);
         let [.., (_, false), (result, true)] = &scenes[..] else { panic!("{scenes:#?}") };
-        assert!(result.contains("succeed"), "{result}");
+        assert!(result.contains("resume") || result.contains("until broker"), "{result}");
     }
 }

@@ -20,10 +20,11 @@ fn recorded_totals(all: &[Witness], failure: &FailureScenario, settings: &Settin
     let is_wanted = |Witness { played, .. }: &&Witness| {
         let link = Link::read(&played.scenario);
         let kafka = KafkaVersion::by_name(&played.generation).expect("the version is known");
-        link.slug == failure.name && failure.plays_alike(&link.settings.with_kafka(kafka), settings)
+        link.slug == failure.id.name
+            && failure.plays_alike(&link.settings.with_kafka(kafka), settings)
     };
     let totals = all.iter().find(is_wanted).and_then(Totals::read);
-    totals.unwrap_or_else(|| panic!("{}?{} has no recording", failure.name, settings.write()))
+    totals.unwrap_or_else(|| panic!("{}?{} has no recording", failure.id.name, settings.write()))
 }
 
 /// How a measure of one recording compares with that of another. Waits have to differ as noticeably as in a result.

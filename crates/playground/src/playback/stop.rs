@@ -1,4 +1,5 @@
-//! How playback gets to a moment, and how long it holds there. A moment's sentences are shown during both.
+//! How playback gets to a moment, and how long it holds there. A moment's sentences are shown during both, except
+//! those of a reaction.
 
 use highwater_messages::capacity::LONG_MS;
 use highwater_protocol::lag::Millis;
@@ -26,6 +27,7 @@ pub struct Stop {
     from: Millis,
     /// The time at which slow motion begins.
     slow_from: Millis,
+    is_reaction: bool,
 }
 
 impl Stop {
@@ -37,6 +39,7 @@ impl Stop {
             at: moment.at,
             reading,
             from,
+            is_reaction: moment.is_reaction(),
             slow_from: moment.at.saturating_sub(slow).max(from),
         }
     }
@@ -65,7 +68,8 @@ impl Stop {
             };
         }
         let slow_ms = (self.at - self.slow_from) * HOP_MS / hop(run);
-        let pause = self.reading.saturating_sub(fast_ms + slow_ms).max(LOOK_MS);
+        let read = if self.is_reaction { 0 } else { fast_ms + slow_ms };
+        let pause = self.reading.saturating_sub(read).max(LOOK_MS);
         Segment {
             end: self.position,
             until: self.at,

@@ -32,7 +32,7 @@ impl Prevention {
     ) -> Prevention {
         let Some(now) = result(current) else { return Prevention::Pending };
         let Some(harm) = harm_to_prevent(&now) else { return Prevention::None(Vec::new()) };
-        let (mut helpful, mut reducing, mut in_vain) = (Vec::new(), None, Vec::new());
+        let (mut helpful, mut reducing, mut in_vain) = (Vec::new(), Vec::new(), Vec::new());
         for remedy in remedies {
             let Some(other) = result(&remedy.settings) else { return Prevention::Pending };
             let comparison = Comparison::new(&now, &other);
@@ -49,14 +49,17 @@ impl Prevention {
             if avoids && is_gain(harm, &comparison) {
                 helpful.push((*remedy, comparison));
             } else if reduces(&comparison) && !weakens_durability(&comparison) {
-                reducing = reducing.or(Some(remedy.settings));
+                reducing.push((remedy.settings, !comparison.drawbacks().is_empty()));
             } else if comparison.not_comparable.is_none() && !in_vain.contains(&remedy.setting) {
                 in_vain.push(remedy.setting);
             }
         }
         match helpful.into_iter().min_by_key(|(_, comparison)| weakens_durability(comparison)) {
             Some((remedy, comparison)) => Prevention::Found(remedy, Box::new(comparison)),
-            None => reducing.map_or(Prevention::None(in_vain), Prevention::Reduced),
+            None => match reducing.into_iter().min_by_key(|(_, has_cost)| *has_cost) {
+                Some((settings, _)) => Prevention::Reduced(settings),
+                None => Prevention::None(in_vain),
+            },
         }
     }
 
@@ -118,9 +121,12 @@ fn names(settings: &[Setting], lang: Lang) -> String {
     Vec::from_iter(settings.iter().map(name)).join(", ")
 }
 
-/// Whether the second run has less of the first run's worst harm, and harms no further record.
+/// Whether the second run has less of the first run's worst harm or of a harm to its records, and harms no further record.
 fn reduces(comparison: &Comparison) -> bool {
     let harms_records = |cost: &Measure| comparison.now.harm(*cost) == Some(Harm::Records);
-    comparison.before.worst_harm().is_some_and(|harm| comparison.gains().contains(&harm))
-        && !comparison.drawbacks().iter().any(harms_records)
+    let is_main = |gain: &Measure| {
+        comparison.before.worst_harm() == Some(*gain)
+            || comparison.before.harm(*gain) == Some(Harm::Records)
+    };
+    comparison.gains().iter().any(is_main) && !comparison.drawbacks().iter().any(harms_records)
 }

@@ -225,11 +225,17 @@ fn changes(
         })),
         Setting::UncleanElection if !at.unclean => vec![with(1, None)],
         Setting::Kafka => {
-            let latest = match current.kafka(scenario).release() {
-                Some(_) => KafkaVersion::latest(),
-                None => Generation::Elr.into(),
-            };
-            vec![(current.with_kafka(latest), None)]
+            // The first release of each later generation, so that the first one that helps is named.
+            let own = current.kafka(scenario);
+            let later = Generation::ALL.into_iter().filter(|it| *it > own.generation());
+            let versions = later.filter_map(|generation| match own.release() {
+                Some(_) => KafkaVersion::all_releases().find(|it| {
+                    it.generation() == generation && (own.uses_zookeeper() || !it.uses_zookeeper())
+                }),
+                None => Some(generation.into()),
+            });
+            let versions = versions.chain(own.release().map(|_| KafkaVersion::latest()));
+            versions.map(|kafka| (current.with_kafka(kafka), None)).collect()
         }
         Setting::Consumers => {
             let partitions = user_partitions(run.last()).count() as u32;

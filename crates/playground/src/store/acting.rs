@@ -1,5 +1,7 @@
 //! Doing something to the cluster: every act makes a branch, nothing is lost.
 
+use std::rc::Rc;
+
 use highwater_engine::{Command, Refusal};
 use highwater_messages::playground::Text;
 use highwater_scenario::history;
@@ -53,7 +55,7 @@ impl Store {
     fn replay_history(&mut self, history: Option<Scenario>) -> bool {
         // Reading its text gives the statements their lines.
         let text = history.map(|it| it.to_string()).unwrap_or_default();
-        let Ok(scenario) = Scenario::parse(&text) else {
+        let Ok(scenario) = Scenario::parse(&text).map(Rc::new) else {
             self.notice = Some(Notice::Text(Text::NoHistory));
             return false;
         };
@@ -62,15 +64,18 @@ impl Store {
             text: &text,
             settings: self.choices.settings,
             cluster,
-            before: self.drawn_before(),
+            before: self
+                .choices
+                .before_following(&scenario)
+                .filter(|_| self.before_run().is_some()),
             is_made_by_hand: true,
         };
-        self.replay(scenario.into(), replay)
+        self.replay(scenario, replay)
     }
 
     /// Issues commands from a position on, until one is refused. Returns whether any was accepted.
     fn issue(&mut self, commands: Vec<Command>, start: usize) -> bool {
-        let (mut position, before) = (start, self.drawn_before());
+        let (mut position, before) = (start, self.before_setup());
         let result: Result<(), Refusal> = commands.into_iter().try_for_each(|command| {
             let command = command.on(self.runs.now.shown());
             position = self.runs.now.act(position, command)?;

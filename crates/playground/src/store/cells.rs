@@ -70,7 +70,8 @@ impl Store {
             before.map(|settings| own.with(settings)),
         ];
         // The rows of the table fill from the top.
-        let rows = (0..own.failures.len())
+        let count = columns.iter().flatten().map(|column| column.failures.len()).max();
+        let rows = (0..count.unwrap_or(0))
             .flat_map(|row| columns.iter().flatten().filter_map(move |column| column.run(row)));
         let grid = if self.panel == Some(Panel::Grid) { self.grid_runs() } else { Vec::new() };
         let of_steps = self

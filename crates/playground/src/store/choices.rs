@@ -5,7 +5,7 @@ use std::rc::Rc;
 use highwater_engine::capacity::FastForward;
 use highwater_engine::mirror::Site;
 use highwater_scenario::model::Scenario;
-use highwater_scenario::{BranchId, Settings, Timeline, UserAction, failures};
+use highwater_scenario::{BranchId, Settings, Setup, Timeline, UserAction, failures};
 use highwater_storyboard::runs::Before;
 
 /// Where the scenario comes from.
@@ -92,7 +92,23 @@ impl Choices {
     /// The second run skips time as the present one does.
     pub(super) fn before_to_play(&self) -> Option<Before> {
         let before = self.before.clone()?;
-        Some(Before { settings: before.settings.with_fast_forward(self.fast_forward), ..before })
+        let settings = before.setup.settings.with_fast_forward(self.fast_forward);
+        Some(Before { setup: before.setup.with(settings), ..before })
+    }
+
+    /// The run before, once an action has added to the present cluster. It gets the addition too if it has that cluster.
+    pub(super) fn before_following(&self, scenario: &Rc<Scenario>) -> Option<Before> {
+        let mut before = self.before.clone()?;
+        if before.setup.scenario.has_cluster_of(&self.scenario) {
+            before.setup.scenario = Rc::clone(scenario);
+        }
+        Some(before)
+    }
+
+    /// The present setup.
+    #[must_use]
+    pub fn setup(&self) -> Setup {
+        Setup::new(&self.scenario, self.settings)
     }
 
     /// Plays the present run; `None` if its cluster can't start.
@@ -141,7 +157,7 @@ impl Choices {
 
     /// Without a second run, a sentence compares the run with the usual settings.
     pub(super) fn or_beside_usual(self) -> Choices {
-        let usual = Before { settings: self.usual_settings(), cluster: None, is_drawn: false };
+        let usual = Before { setup: self.setup().with(self.usual_settings()), is_drawn: false };
         Choices { before: Some(self.before.clone().unwrap_or(usual)), ..self }
     }
 }

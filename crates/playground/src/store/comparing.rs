@@ -1,11 +1,11 @@
-//! The run before a change of the settings or of the cluster.
+//! The run before a change of the setup.
 
 use std::rc::Rc;
 
 use highwater_assessment::changed::Change;
 use highwater_messages::playground::Text;
 use highwater_scenario::failures::{Failure, HEALTHY};
-use highwater_scenario::{Settings, Timeline};
+use highwater_scenario::{Settings, Setup, Timeline};
 use highwater_storyboard::runs::Before;
 
 use super::choices::user_settings;
@@ -25,33 +25,26 @@ impl Store {
         self.result()?.before().and(self.runs.before())
     }
 
+    /// The setup of that run.
     #[must_use]
-    pub fn before_settings(&self) -> Option<Settings> {
-        self.before_run().map(user_settings)
+    pub fn before_setup(&self) -> Option<Setup> {
+        self.before_run().map(|run| Setup::new(run.model(), user_settings(run)))
     }
 
-    /// The settings and the cluster of the run that is drawn as "Before".
-    pub(super) fn drawn_before(&self) -> Option<Before> {
-        Some(Before {
-            settings: self.before_settings()?,
-            is_drawn: true,
-            ..self.choices.before.clone()?
-        })
-    }
-
-    /// Whether the run before has another cluster. A figure and a step compare only settings.
-    #[must_use]
-    pub fn compares_clusters(&self) -> bool {
-        self.choices.before.as_ref().is_some_and(|before| before.cluster.is_some())
+    /// The run that the present one is compared with, drawn or not, if only their settings differ.
+    pub(super) fn previous_run_of_cluster(&self) -> Option<&Timeline> {
+        self.runs.before().filter(|run| run.model().has_cluster_of(&self.choices.scenario))
     }
 
     /// Applies the user's actions to the run before as well. They become part of the script, which both runs play.
-    pub(super) fn act_on_before(&mut self, before: Before) {
+    pub(super) fn act_on_before(&mut self, before: Setup) {
+        self.choices.before = Some(Before::drawn(before));
         let Some(choices) = self.with_actions_in_script() else {
+            self.choices.before = None;
             return self.notice = Some(Notice::Text(Text::NoHistory));
         };
         let time = self.runs.now.time_at(self.position);
-        self.choose(Choices { before: Some(before), ..choices });
+        self.choose(choices);
         // With sizes, the script skips time that playback went through step by step.
         if self.runs.now.time_at(self.position) == time {
             self.go_to(self.position);
@@ -68,8 +61,8 @@ impl Store {
             || self.choices.usual_settings(),
             |it| it.settings(&self.reference().settings),
         );
-        let previous = self.runs.before().filter(|_| !self.compares_clusters());
-        alternatives(&self.runs.now, usual, previous.map(user_settings), self.lang)
+        let previous = self.previous_run_of_cluster().map(user_settings);
+        alternatives(&self.runs.now, usual, previous, self.lang)
     }
 
     /// Shows two runs, unless they are shown already: with the previous settings, or else with the first alternative.
@@ -88,12 +81,12 @@ impl Store {
     /// Shows the run under other settings as "Before". If nothing has failed, both play a failure.
     pub(super) fn show_beside(&mut self, before: Settings) {
         if self.derived.failure == Some(HEALTHY) || self.is_finding() {
-            let failure = self.clearer_failure().map_or(Failure::COMPARED[0].name, |it| it.name);
+            let failure = self.clearer_failure().map_or(Failure::COMPARED[0].name, |it| it.id.name);
             let before = self.choices.scenario.effective_settings(&before);
-            return self.open_failure_beside(failure, self.dial_settings(), Some(before));
+            return self.open_failure(&failure.into(), self.dial_settings(), Some(before));
         }
         self.undo_stack.push(self.snapshot());
-        self.act_on_before(Before::drawn(before));
+        self.act_on_before(self.choices.setup().with(before));
         self.show_change();
     }
 

@@ -11,7 +11,7 @@ use highwater_scenario::failures::{Failure, HEALTHY};
 use highwater_scenario::history;
 use highwater_scenario::model::Scenario;
 use highwater_storyboard::faults::has_fault;
-use highwater_trials::comparison::FailureScenario;
+use highwater_trials::comparison::{FailureId, FailureResults, FailureScenario};
 
 use super::grid::EXAMPLE;
 use super::visited::Visit;
@@ -35,8 +35,11 @@ pub struct Derived {
     pub(super) has_own_fault: bool,
     /// The failure that is shown, if the user has not acted in it.
     pub failure: Option<&'static str>,
-    /// Every failure. The healthy run and the failures of the table come first.
-    pub(super) failures: Rc<[FailureScenario]>,
+    /// Its zone, if it is one of the table's rows for the zones.
+    pub(super) failed_zone: Option<Rc<str>>,
+    /// The healthy run and the failures of the table.
+    pub(super) table_failures: Rc<[FailureScenario]>,
+    other_failures: Rc<[FailureScenario]>,
     /// The cluster that those failures are on.
     cluster: Option<Rc<Scenario>>,
     pub grid: Grid,
@@ -53,24 +56,34 @@ pub struct Derived {
 }
 
 impl Derived {
+    /// Every failure on the present cluster.
+    pub(super) fn failures(&self) -> impl Iterator<Item = &FailureScenario> {
+        self.table_failures.iter().chain(self.other_failures.iter())
+    }
+
     /// Judges the runs of these choices. The failures and the grid of `previous` are reused if they are the same.
     fn new(choices: &Choices, runs: &mut Runs, previous: &Derived) -> Derived {
         let cluster = choices.cluster.clone();
         let is_same_cluster =
             cluster.as_ref().map(Rc::as_ptr) == previous.cluster.as_ref().map(Rc::as_ptr);
-        let failures = if is_same_cluster && !previous.failures.is_empty() {
-            Rc::clone(&previous.failures)
+        let (table_failures, other_failures) = if is_same_cluster
+            && !previous.table_failures.is_empty()
+        {
+            (Rc::clone(&previous.table_failures), Rc::clone(&previous.other_failures))
         } else {
-            Failure::all()
-                .map(|failure| FailureScenario::new(failure, cluster.as_deref()))
-                .collect()
+            let table: Rc<[_]> = FailureResults::scenarios(cluster.as_deref()).into();
+            let others =
+                Failure::all().filter(|it| table.iter().all(|row| row.id != it.name.into()));
+            let others = others.map(|it| FailureScenario::new(it, cluster.as_deref())).collect();
+            (table, others)
         };
+        let failures = || table_failures.iter().chain(other_failures.iter());
         let history: Option<Rc<str>> = history::write(&choices.text, runs.now()).map(Rc::from);
-        let failure = history.as_ref().and_then(|text| failure_with_text(text, choices, &failures));
+        let id = history.as_ref().and_then(|text| failure_with_text(text, choices, failures()));
+        let (failure, failed_zone) = (id.map(|id| id.name), id.and_then(|id| id.zone.clone()));
         let needs_example =
             failure == Some(HEALTHY) || choices.is_finding && choices.actions.is_empty();
-        let example =
-            failures.iter().find(|failure| needs_example && failure.name == EXAMPLE).cloned();
+        let example = failures().find(|it| needs_example && it.id.name == EXAMPLE).cloned();
 
         let has_failed_over =
             runs.now().is_live() && runs.now().pair().is_some_and(|pair| pair.has_failed_over());
@@ -91,7 +104,9 @@ impl Derived {
             is_script_only: choices.actions.is_empty(),
             has_own_fault: is_acting && has_fault(run),
             failure,
-            failures,
+            failed_zone,
+            table_failures,
+            other_failures,
             cluster,
             ticks: strip::ticks(run),
             subject,
@@ -109,18 +124,18 @@ impl Derived {
     }
 }
 
-fn failure_with_text(
+fn failure_with_text<'a>(
     text: &Rc<str>,
     choices: &Choices,
-    failures: &[FailureScenario],
-) -> Option<&'static str> {
+    mut failures: impl Iterator<Item = &'a FailureScenario>,
+) -> Option<&'a FailureId> {
     // A link may carry the user's cluster in another spelling.
     let text = if choices.scenario.is_own_cluster() {
         Scenario::parse(text).ok()?.to_string().into()
     } else {
         Rc::clone(text)
     };
-    failures.iter().find(|failure| failure.text == text).map(|failure| failure.name)
+    failures.find(|failure| failure.text == text).map(|failure| &failure.id)
 }
 
 impl Store {
@@ -149,9 +164,13 @@ impl Store {
         if let Some(visit) = self.visits.take(&choices) {
             return Some(Visit { choices, ..visit });
         }
-        let mut runs = self.runs.with_present_run(choices.play()?);
+        let runs = self.runs.with_present_run(choices.play()?);
+        Some(self.judged(choices, runs))
+    }
+
+    pub(super) fn judged(&self, choices: Choices, mut runs: Runs) -> Visit {
         let derived = Derived::new(&choices, &mut runs, &self.derived);
-        Some(Visit { choices, runs, derived })
+        Visit { choices, runs, derived }
     }
 
     /// Shows a visit, and keeps what it replaces.
@@ -166,11 +185,12 @@ impl Store {
 
     /// Brings the rest of the store up to date with new runs.
     fn show_derived(&mut self) {
+        self.preparation = None;
         self.visits.retain_comparable_with(&self.choices);
         // With sizes, making two runs equally long adds a wait.
         self.choices.follow(self.runs.now());
         let pinned = self.pinned.iter().flat_map(|pinned| pinned.failures.iter());
-        let texts = self.derived.failures.iter().chain(pinned).map(|failure| &failure.text);
+        let texts = self.derived.failures().chain(pinned).map(|failure| &failure.text);
         self.cells.keep_only(texts.chain([&self.derived.grid.text]).cloned());
         self.run += 1;
         (self.invalid_text, self.inquiry.is_old, self.wants_advice) = (None, true, false);

@@ -1,30 +1,33 @@
 //! The playground's failures: opening one, and comparing all of them in two setups.
 
+use highwater_scenario::model::Scenario;
 use std::rc::Rc;
 
 use highwater_assessment::assessment::Assessment;
-use highwater_scenario::Settings;
+use highwater_messages::tradeoffs as words;
 use highwater_scenario::failures::{Failure, HEALTHY};
 use highwater_scenario::link::{Link, OWN_TEXT};
-use highwater_scenario::model::Scenario;
-use highwater_trials::comparison::{Column, FailureResults, FailureScenario, baseline};
+use highwater_scenario::{Settings, Setup};
+use highwater_trials::comparison::{Column, FailureId, FailureResults, FailureScenario, baseline};
+use highwater_trials::table::{NAMES, Table};
 
 use super::Store;
+use super::choices::own_cluster;
 use crate::steps::Step;
 
-/// A cluster and its settings, which stay as they are while the user changes the present ones.
+/// A setup that stays as it is while the user changes the present one.
 #[derive(Clone)]
 pub(super) struct Pinned {
-    /// `None` for the cluster of the failures' own files.
-    cluster: Option<Rc<Scenario>>,
-    /// Every failure on that cluster.
+    /// The rows of the table on its cluster.
     pub(super) failures: Rc<[FailureScenario]>,
     settings: Settings,
+    /// Whether it is the first column. A setup keeps its column when the user goes on to edit the other.
+    is_first: bool,
 }
 
 impl Pinned {
-    fn column(&self) -> Column<'_> {
-        Column::new(&self.failures[..=Failure::COMPARED.len()], self.settings)
+    pub(super) fn column(&self) -> Column<'_> {
+        Column::new(&self.failures, self.settings)
     }
 }
 
@@ -32,16 +35,23 @@ impl Store {
     /// The healthy run, then the failures of the table.
     #[must_use]
     pub fn compared_failures(&self) -> &[FailureScenario] {
-        &self.derived.failures[..=Failure::COMPARED.len()]
+        &self.derived.table_failures
     }
 
     /// The failure with this name.
     #[must_use]
     pub fn failure_named(&self, name: &str) -> Option<&FailureScenario> {
-        self.derived.failures.iter().find(|failure| failure.name == name)
+        self.derived.failures().find(|it| it.id.name == name && it.id.zone.is_none())
     }
 
-    /// The column of the table that has the present cluster and settings.
+    /// The failure that is shown, if the user has not acted in it.
+    #[must_use]
+    pub fn shown_failure(&self) -> Option<&FailureScenario> {
+        let id = FailureId { name: self.derived.failure?, zone: self.derived.failed_zone.clone() };
+        self.derived.failures().find(|failure| failure.id == id)
+    }
+
+    /// The column of the table that has the present setup.
     #[must_use]
     pub fn own_column(&self) -> Column<'_> {
         Column::new(self.compared_failures(), self.dial_settings())
@@ -62,16 +72,43 @@ impl Store {
         self.pinned.is_some()
     }
 
-    pub(super) fn toggle_pin(&mut self) {
-        self.pinned = self.pinned.is_none().then(|| self.present_setup());
+    /// The index of the table's column that the controls change.
+    #[must_use]
+    pub fn edited_column(&self) -> usize {
+        self.pinned.as_ref().map_or(0, |pinned| pinned.is_first.into())
     }
 
-    fn present_setup(&self) -> Pinned {
-        Pinned {
-            cluster: self.choices.cluster.clone(),
-            failures: Rc::clone(&self.derived.failures),
-            settings: self.dial_settings(),
+    /// The table of failures, with the results that are known.
+    #[must_use]
+    pub fn table(&self) -> Table<'_> {
+        let mut columns = vec![self.own_column()];
+        if self.is_pinned() || !columns[0].plays_like(self.reference()) {
+            columns.insert(1 - self.edited_column(), self.reference());
         }
+        let names = match self.is_pinned() {
+            true => NAMES.map(str::to_owned),
+            false => [words::yours(self.lang), words::usual(self.lang)],
+        };
+        let result = |failure: &FailureScenario, it: &Settings| self.failure_cell(failure, it);
+        Table::new(names.into_iter().zip(columns).collect(), result)
+    }
+
+    /// Opens the table of a link that has a pin. Any other link leaves the pin as it is.
+    pub(super) fn take_pin(&mut self, link: &Link) {
+        if let Some(setup) = &link.pinned {
+            let failures = FailureResults::scenarios(setup.cluster.as_deref()).into();
+            self.pinned = Some(Pinned { failures, settings: setup.settings, is_first: true });
+            self.is_table_open = true;
+        }
+    }
+
+    pub(super) fn toggle_pin(&mut self) {
+        self.pinned = self.pinned.is_none().then(|| self.present_setup(true));
+    }
+
+    fn present_setup(&self, is_first: bool) -> Pinned {
+        let failures = Rc::clone(&self.derived.table_failures);
+        Pinned { failures, settings: self.dial_settings(), is_first }
     }
 
     /// The result of a failure under these settings, once it is known.
@@ -110,42 +147,58 @@ impl Store {
             .or(Some(clearer))
     }
 
-    /// Opens a failure shortly before its first fault.
-    pub(super) fn open_failure(&mut self, name: &str, settings: Settings) {
-        self.open_failure_beside(name, settings, None);
-    }
-
-    /// The same with a second run under other settings.
-    pub(super) fn open_failure_beside(
+    /// Opens a failure on the present cluster, with a second run under other settings if there are any.
+    pub(super) fn open_failure(
         &mut self,
-        name: &str,
+        id: &FailureId,
         settings: Settings,
         before: Option<Settings>,
     ) {
-        self.open_failure_in(name, &Pinned { settings, ..self.present_setup() }, before);
+        let Some(failure) = self.derived.failures().find(|it| it.id == *id).cloned() else {
+            return;
+        };
+        let (before, cluster) = (before.map(|it| failure.setup(&it)), self.choices.cluster.clone());
+        self.show_failure(&failure, settings, before, cluster);
     }
 
-    fn open_failure_in(&mut self, name: &str, setup: &Pinned, before: Option<Settings>) {
-        let Some(failure) = setup.failures.iter().find(|it| it.name == name) else { return };
+    /// Opens a row of the table in both of its columns.
+    pub(super) fn watch_both(&mut self, id: &FailureId) {
+        let (own, other) = (self.own_column(), self.reference());
+        let Some((failure, before)) = own.failure(id).cloned().zip(other.failure(id)) else {
+            return;
+        };
+        let before = Some(before.setup(&other.settings));
+        self.show_failure(&failure, own.settings, before, self.choices.cluster.clone());
+    }
+
+    /// Plays a failure from shortly before its first fault. The other failures are then played on `cluster`.
+    fn show_failure(
+        &mut self,
+        failure: &FailureScenario,
+        settings: Settings,
+        before: Option<Setup>,
+        cluster: Option<Rc<Scenario>>,
+    ) {
         let text = failure.scenario.is_own_cluster().then(|| Rc::clone(&failure.text));
-        let slug = if text.is_some() { OWN_TEXT } else { name }.to_owned();
-        let (settings, before) =
-            (failure.settings(&setup.settings), before.map(|it| failure.settings(&it)));
-        let link = Link { slug, text, settings, before, ..Link::default() };
-        self.show_on_cluster(&link, setup.cluster.clone());
-        self.is_playing |= name != HEALTHY;
+        let slug = if text.is_some() { OWN_TEXT } else { failure.id.name }.to_owned();
+        let before = before.map(|before| before.written_beside(&failure.scenario));
+        let link =
+            Link { slug, text, settings: failure.settings(&settings), before, ..Link::default() };
+        self.show_on_cluster(&link, cluster);
+        self.is_playing |= failure.id.name != HEALTHY;
         self.show_change();
     }
 
     /// The controls move to the reference, so the setup that they had becomes the reference.
-    pub(super) fn open_reference_failure(&mut self, name: &str) {
-        let (own, settings) = (self.present_setup(), self.reference().settings);
+    pub(super) fn edit_reference(&mut self, id: &FailureId) {
+        let (reference, own) = (self.reference(), self.present_setup(self.edited_column() == 0));
+        let Some(failure) = reference.failure(id).cloned() else { return };
+        let (settings, cluster) =
+            (reference.settings, own_cluster(&reference.failures[0].scenario));
+        // The results of both columns are kept while the run is replaced.
         let pinned = self.pinned.replace(own.clone());
-        self.open_failure_in(name, &pinned.unwrap_or(Pinned { settings, ..own.clone() }), None);
-        self.pinned = (!own.column().plays_like(self.usual_column())).then_some(own);
-    }
-
-    pub(super) fn open_clearer_failure(&mut self, name: &str) {
-        self.open_failure_beside(name, self.dial_settings(), self.dial_settings_before());
+        self.show_failure(&failure, settings, None, cluster);
+        self.undo_stack.restore_pin_on_undo(pinned);
+        self.pinned = Some(own);
     }
 }

@@ -72,14 +72,15 @@ impl Store {
         Some(if history == choices.text {
             choices
         } else {
-            Choices { source: Source::OwnText, text: history, scenario, ..choices }
+            let before = choices.before_following(&scenario);
+            Choices { source: Source::OwnText, text: history, scenario, before, ..choices }
         })
     }
 
     /// Plays the grid's history under these settings, from just before its first fault.
     pub(super) fn watch(&mut self, settings: Settings) {
         if self.derived.grid.example.is_some() {
-            return self.open_failure(EXAMPLE, settings);
+            return self.open_failure(&EXAMPLE.into(), settings, None);
         }
         self.last_set = None;
         self.rerun(settings, Setting::Acks);

@@ -97,10 +97,13 @@ impl Store {
                 self.size = (width, height);
                 self.update_least_height();
             }
-            Intent::Failure(name) => self.open_failure(name, self.chosen_settings()),
-            Intent::TableFailure(name) => self.open_failure(name, self.dial_settings()),
-            Intent::ReferenceFailure(name) => self.open_reference_failure(name),
-            Intent::ClearerFailure(name) => self.open_clearer_failure(name),
+            Intent::Failure(name) => self.open_failure(&name.into(), self.chosen_settings(), None),
+            Intent::TableFailure(id) => self.open_failure(&id, self.dial_settings(), None),
+            Intent::ReferenceFailure(id) => self.edit_reference(&id),
+            Intent::WatchBoth(id) => self.watch_both(&id),
+            Intent::ClearerFailure(id) => {
+                self.open_failure(&id, self.dial_settings(), self.dial_settings_before());
+            }
             Intent::SliderReleased => self.show_change(),
             Intent::ToResult => self.show_result(),
             Intent::AskForPrevention => self.wants_prevention = true,

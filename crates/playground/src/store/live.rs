@@ -82,7 +82,7 @@ impl Store {
                 Some(exhaustion) => Notice::Exhausted(exhaustion, self.runs.now.last().now()),
                 None => Notice::Text(Text::HistoryDropped),
             };
-            self.open_failure(failures::HEALTHY, self.dial_settings());
+            self.open_failure(&failures::HEALTHY.into(), self.dial_settings(), None);
             self.notice = Some(notice);
         }
         is_over

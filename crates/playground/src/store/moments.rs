@@ -3,7 +3,7 @@
 use highwater_assessment::why_event;
 use highwater_diagram::sequence::{Entry, Sequence};
 use highwater_engine::broker::Broker;
-use highwater_messages::{Locale, result as words};
+use highwater_messages::{Locale, moments, result as words};
 use highwater_scenario::Direction;
 use highwater_storyboard::moments::{Moment, MomentKind, Moments};
 
@@ -45,8 +45,15 @@ impl Store {
     /// What the moment says about the runs before and now. Below another partition's picture, it names its own.
     #[must_use]
     pub fn sentences(&self) -> Option<[String; 2]> {
+        let moment = self.moment()?;
+        // Until its picture is reached, that would contradict who is said to lead.
+        if self.is_playing && moment.is_reaction() && self.clock.now() < moment.at {
+            let mut sentences = [String::new(), moments::awaited(self.lang)];
+            sentences.rotate_left(moment.before.is_some().into());
+            return Some(sentences);
+        }
         let (sentences, id) =
-            (self.runs.sentences(self.moment()?, self.lang), self.moments()?.partition);
+            (self.runs.sentences(moment, self.lang), moment.now.subject.partition);
         let is_other = self.has_placement() && self.opened_partition() != Some(id);
         Some(sentences.map(|sentence| match is_other && !sentence.is_empty() {
             true => format!("{}: {sentence}", self.runs.now.last().config().partition_name(id)),

@@ -52,7 +52,7 @@ impl Store {
         } else if self.derived.assessment.outcome.has_failed_over()
             || self.result().is_some_and(|result| result.cause.is_about_group())
             || !self.runs.now.is_live()
-            || self.compares_clusters()
+            || self.before_run().is_some() && self.previous_run_of_cluster().is_none()
         {
             Offer::BreakIt
         } else if shown.is_none()
@@ -99,10 +99,13 @@ impl Store {
 
     /// Whether the runs differ by more than the last change, which would get the blame for a difference in another failure.
     fn has_earlier_change(&self) -> bool {
-        let Some((before, last)) = self.before_settings().zip(self.last_set) else { return false };
+        let Some((before, last)) = self.before_setup().zip(self.last_set) else { return false };
         let others = |it: &Settings| it.filter(|setting, _| setting != last);
         !last.is_of_version()
-            && !self.choices.scenario.plays_alike(&others(&before), &others(&self.choices.settings))
+            && !self
+                .choices
+                .scenario
+                .plays_alike(&others(&before.settings), &others(&self.choices.settings))
     }
 
     /// The step that the runs show, however the user got there.
@@ -111,7 +114,7 @@ impl Store {
         if self.wants_advice {
             Some(Step::WhatToSet)
         } else {
-            self.before_run().filter(|_| !self.compares_clusters()).and(self.step_of_settings())
+            self.before_run().and(self.previous_run_of_cluster()).and(self.step_of_settings())
         }
     }
 
@@ -121,7 +124,11 @@ impl Store {
 
     pub(super) fn take_step(&mut self, step: Step) {
         let present = self.chosen_settings();
-        self.open_failure_beside(step.failure(), step.settings(&present), Some(baseline(&present)));
+        self.open_failure(
+            &step.failure().into(),
+            step.settings(&present),
+            Some(baseline(&present)),
+        );
         if step == Step::WhatToSet {
             self.wants_advice = true;
             self.go_to_result();

@@ -73,9 +73,7 @@ pub(super) fn open(asked: &Link, file: Option<&str>) -> Opened {
         let partitions = open_partitions(&mut link, &timeline);
         let notice = (!link.notes.is_empty()).then_some(Notice::BrokenLink(link.notes));
         let choices = Choices {
-            before: link
-                .before
-                .map(|settings| Before { cluster: link.before_cluster, ..Before::drawn(settings) }),
+            before: link.before.map(|before| Before::drawn(before.beside(timeline.model()))),
             site: link.shown,
             ..Choices::of(source, text, &timeline)
         };
@@ -156,6 +154,7 @@ impl Store {
 
     fn start(&mut self, opened: Opened, link: &Link) {
         let at = opened.at;
+        self.take_pin(link);
         self.take(opened);
         self.look_over(link);
         self.start_at(at);

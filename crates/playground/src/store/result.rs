@@ -103,7 +103,7 @@ impl Store {
 
     pub(super) fn steps_outside_table(&self) -> impl Iterator<Item = (Step, &FailureScenario)> {
         let is_outside = |step: &Step| {
-            self.compared_failures().iter().all(|failure| failure.name != step.failure())
+            self.compared_failures().iter().all(|failure| failure.id.name != step.failure())
         };
         Step::ALL
             .into_iter()
@@ -136,6 +136,7 @@ impl Store {
                 kind,
                 DecisionKind::ElectedStale(_)
                     | DecisionKind::ElectedWithout(_)
+                    | DecisionKind::ElectedUncleanly(..)
                     | DecisionKind::NoUncleanElection
                     | DecisionKind::UncleanSettingIgnored
             )

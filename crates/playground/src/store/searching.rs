@@ -135,7 +135,7 @@ impl Store {
     /// outage under other settings. [`Store::search_again`] finds the script for those.
     pub(super) fn leave_finding(&mut self) {
         if self.choices.is_finding {
-            self.open_failure(HEALTHY, self.dial_settings());
+            self.open_failure(&HEALTHY.into(), self.dial_settings(), None);
             self.plays_finding = true;
         }
     }

@@ -7,7 +7,7 @@ use highwater_protocol::KafkaVersion;
 use highwater_protocol::produce::Acks;
 use highwater_scenario::own_cluster::ClusterChange;
 use highwater_scenario::settings::{Kind, Setting};
-use highwater_scenario::{ScriptEnd, Settings, Timeline};
+use highwater_scenario::{ScriptEnd, Settings, Setup, Timeline};
 use highwater_storyboard::runs::Before;
 
 use super::choices::user_settings;
@@ -48,7 +48,7 @@ impl Store {
 
     /// The controls' settings before the last change, unless that was taken back.
     pub(super) fn dial_settings_before(&self) -> Option<Settings> {
-        let before = self.runs.before().filter(|_| !self.compares_clusters())?;
+        let before = self.previous_run_of_cluster()?;
         Some(self.explicit(before)).filter(|before| *before != self.dial_settings())
     }
 
@@ -194,7 +194,8 @@ impl Store {
         choices.site = keeps_site.then(|| self.runs.now.shown());
         // While one slider is dragged, the run before the drag is what the reader compares with.
         if is_new_change && !has_before {
-            choices.before = Some(Before::drawn(self.choices.settings));
+            choices.before =
+                Some(Before::drawn(Setup::new(&choices.scenario, self.choices.settings)));
         }
         let Some(visit) = self.visit(choices) else { return };
         if self.refuses(visit.runs.now()) {

@@ -6,9 +6,9 @@ use std::rc::Rc;
 use highwater_messages::playground::Text;
 use highwater_scenario::failures::{Failure, HEALTHY};
 use highwater_scenario::model::Scenario;
-use highwater_scenario::own_cluster::{ChangedCluster, ClusterChange, ClusterShape, Load};
+use highwater_scenario::own_cluster::{ChangedCluster, ClusterChange, Load};
 use highwater_scenario::settings::Setting;
-use highwater_scenario::{Settings, Timeline};
+use highwater_scenario::{Settings, Setup, Timeline};
 use highwater_storyboard::faults::has_fault;
 use highwater_storyboard::runs::Before;
 
@@ -25,7 +25,7 @@ pub(super) struct Drag {
     /// The failure that was shown.
     failure: Option<Failure>,
     /// The run that each value is compared with.
-    before: Option<Before>,
+    before: Option<Setup>,
     /// The run that its last value made.
     run: u64,
 }
@@ -118,19 +118,22 @@ impl Store {
 
     fn start_drag(&self, change: ClusterChange) -> Option<Drag> {
         let history = Rc::new(Scenario::parse(self.derived.history.as_ref()?).ok()?);
-        let failure = self.derived.failure.filter(|name| *name != HEALTHY).and_then(Failure::named);
-        let settings = self.choices.settings;
-        let mut before = self.drawn_before().unwrap_or(Before::drawn(settings));
+        // The row of another zone keeps its zone.
+        let shown = self.shown_failure().filter(|it| it.id.name != HEALTHY);
+        let placed = shown
+            .filter(|it| self.failure_named(it.id.name).is_some_and(|own| own.text == it.text));
+        let (failure, settings) =
+            (placed.and_then(|it| Failure::named(it.id.name)), self.choices.settings);
+        let mut before = self.before_setup().unwrap_or(self.choices.setup());
         // While nothing has failed, a change only sets the cluster up.
         let is_compared = self.runs.now.is_live() && has_fault(&self.runs.now);
-        if is_compared && before.cluster.is_none() {
+        if is_compared && before.scenario.has_cluster_of(&self.choices.scenario) {
             // More consumers are compared with a group of one.
             let needs_group =
                 matches!(change, ClusterChange::Consumers(_)) && history.group().is_none();
             let first = needs_group.then_some(ClusterChange::Consumers(1));
             if let Some(present) = history.on_changed_cluster(first, &before.settings) {
-                (before.cluster, before.settings) =
-                    (Some(Rc::new(present.scenario)), present.settings);
+                before = Setup { scenario: Rc::new(present.scenario), settings: present.settings };
             }
         }
         let (control, before) = (discriminant(&change), is_compared.then_some(before));
@@ -138,11 +141,11 @@ impl Store {
     }
 
     /// Shows the present moment on a changed cluster, which the failures are played on too. Returns whether it could.
-    /// The run is drawn beside `compared` if their clusters can be compared.
+    /// The run is drawn beside `compared` if both can play the whole script.
     pub(super) fn replay_changed(
         &mut self,
         changed: Option<ChangedCluster>,
-        compared: Option<Before>,
+        compared: Option<Setup>,
         is_made_by_hand: bool,
     ) -> bool {
         let Some(ChangedCluster { scenario, text, settings, dropped }) = changed else {
@@ -150,20 +153,15 @@ impl Store {
             return false;
         };
         let scenario = Rc::new(scenario);
-        let is_other_cluster = |cluster: &Scenario| {
-            cluster.has_comparable_cluster(&scenario)
-                && ClusterShape::of(cluster) != ClusterShape::of(&scenario)
-        };
         // Both runs play one script, so the run before would lose the faults that the new cluster can't play.
-        let before = match compared.filter(|_| dropped == 0) {
-            Some(before) if before.cluster.as_deref().is_some_and(is_other_cluster) => Some(before),
-            // Otherwise a run that is drawn as "Before" moves to the new cluster with its settings.
-            _ => self.drawn_before().map(|before| {
-                let former = before.cluster.as_ref().unwrap_or(&self.choices.scenario);
-                let moved = before.settings.with_kafka(before.settings.kafka(former));
-                Before::drawn(moved.with_brokers(settings.brokers()).without_defaults(&scenario))
-            }),
-        };
+        let before = compared.filter(|_| dropped == 0).or_else(|| {
+            // A run that is drawn as "Before" then moves to the new cluster with its settings.
+            let former = self.before_setup()?;
+            let moved = former.settings.with_kafka(former.settings.kafka(&former.scenario));
+            let moved = moved.with_brokers(settings.brokers()).without_defaults(&scenario);
+            Some(Setup::new(&scenario, moved))
+        });
+        let before = before.map(Before::drawn);
         let cluster = own_cluster(&scenario);
         let is_played = self
             .replay(scenario, Replay { text: &text, settings, cluster, before, is_made_by_hand });

@@ -11,6 +11,7 @@ use highwater_scenario::{Settings, Timeline};
 use highwater_storyboard::moments::MomentKind;
 use highwater_storyboard::result::{RunResult, write_state};
 use highwater_storyboard::runs::{self, recent_events};
+use highwater_storyboard::same_partition;
 
 use super::{Store, Which};
 use crate::intent::Partitions;
@@ -90,24 +91,17 @@ impl Store {
         )
     }
 
-    /// The partition that the moment is about, if that needs its logs. The map shows a fault and what follows from it.
-    fn partition_of_moment(&self) -> Option<PartitionId> {
-        let (result, moments) = (self.result()?, self.moments()?);
-        match self.moment()?.kind {
-            MomentKind::Result if result.cause.is_about_group() => Some(moments.partition),
-            MomentKind::Result => result
-                .now
-                .record
-                .as_ref()
-                .or(result.before().and_then(|side| side.record.as_ref()))
-                .filter(|record| record.is_lost)
-                .map(|record| record.partition),
-            MomentKind::Write | MomentKind::Copies | MomentKind::Step => Some(moments.partition),
-            _ => None,
-        }
+    /// Whether the moment needs the logs of its partition. The map shows a fault and what follows from it.
+    fn needs_logs(&self) -> bool {
+        self.moment().is_some_and(|moment| {
+            moment.before.iter().chain([&moment.now]).any(|own| own.subject.record.is_some())
+                || moment.kind == MomentKind::Step
+                || moment.kind == MomentKind::Result
+                    && self.result().is_some_and(|it| it.cause.is_about_group())
+        })
     }
 
-    /// The partition that is drawn alone: the user's choice, or the one that the moment or the result is about, or the
+    /// The partition that is drawn alone: the user's choice, or the one that the result is about, or the
     /// first, at which the failures are aimed. Otherwise all are drawn, as a map or side by side.
     #[must_use]
     pub fn opened_partition(&self) -> Option<PartitionId> {
@@ -115,8 +109,8 @@ impl Store {
             _ if !self.has_placement() => return None,
             (Some(Partitions::All), _) => return None,
             (Some(Partitions::One(id)), _) => Some(id),
-            (None, _) if self.needs_map() => Some(self.partition_of_moment()?),
-            (None, Some(result)) => result.partition(),
+            (None, _) if self.needs_map() && !self.needs_logs() => return None,
+            (None, Some(result)) => Some(result.now.subject.partition),
             (None, None) => {
                 let most = if self.is_narrow() && self.is_calm() { 1 } else { PARTITIONS_TOGETHER };
                 user_partitions(self.runs.now.last()).nth(most)?;
@@ -128,16 +122,31 @@ impl Store {
         Some(id.filter(exists).unwrap_or(PartitionId(0)))
     }
 
-    /// The part of a scene that is drawn.
-    #[must_use]
-    pub fn drawn_part(&self, scene: SceneSnapshot) -> SceneSnapshot {
-        self.part_of(scene, self.opened_partition())
+    /// The same for either run. The run before can have other partitions.
+    fn opened_in(&self, which: Which) -> Option<PartitionId> {
+        let opened = self.opened_partition();
+        let before = self.before_run().zip(self.result()).filter(|_| which == Which::Before);
+        let Some((run, result)) = before else { return opened };
+        let own = result.before()?.subject.partition;
+        match opened {
+            Some(id) if id == result.now.subject.partition => Some(own),
+            Some(id) => Some(same_partition(&self.runs.now, id, run)),
+            None if self.has_placement() || !run.is_live() => None,
+            None => user_partitions(run.last()).nth(1).map(|_| own),
+        }
     }
 
-    fn part_of(&self, scene: SceneSnapshot, opened: Option<PartitionId>) -> SceneSnapshot {
+    /// The part of a run's scene that is drawn.
+    fn part_of(
+        &self,
+        which: Which,
+        scene: SceneSnapshot,
+        opened: Option<PartitionId>,
+    ) -> SceneSnapshot {
+        let named = || self.moments().map(|it| it.named_brokers(which)).unwrap_or_default();
         match opened {
-            Some(id) if self.shows_groups() => scene.of_partition(id.0),
-            Some(id) => scene.of_partition(id.0).without_groups(),
+            Some(id) if self.shows_groups() => scene.of_partition_and(id.0, named()),
+            Some(id) => scene.of_partition_and(id.0, named()).without_groups(),
             None if self.has_placement() && self.needs_map() && !self.shows_groups() => {
                 scene.without_groups()
             }
@@ -158,13 +167,14 @@ impl Store {
     /// Where a result leaves little room, consumers are drawn only if they can be its subject.
     fn shows_groups(&self) -> bool {
         let group = |settings: &Settings| settings.filter(|setting, _| setting.is_of_group());
-        match self.before_settings() {
+        match self.before_setup() {
             _ if self.runs.now.pair().is_some_and(|it| it.has_failed_over()) => true,
             _ if self.result().is_some_and(|result| result.cause.is_about_group()) => true,
+            _ if self.moments().is_some_and(|it| it.name_consumer(&self.runs.now)) => true,
             Some(before) => {
                 let consumers =
                     |which| self.runs.run(which).model().group().map(|group| group.consumers);
-                group(&before) != group(&self.choices.settings)
+                group(&before.settings) != group(&self.choices.settings)
                     || consumers(Which::Before) != consumers(Which::Now)
             }
             None if self.derived.failure.is_none() => true,
@@ -219,9 +229,8 @@ impl Store {
         let held = self.moment().and_then(|moment| {
             self.runs.moment_scene(moment, which, self.position, self.clock.now())
         });
-        self.drawn_part(
-            held.unwrap_or_else(|| self.runs.scene(which, self.position, self.clock.now())),
-        )
+        let scene = held.unwrap_or_else(|| self.runs.scene(which, self.position, self.clock.now()));
+        self.part_of(which, scene, self.opened_in(which))
     }
 
     /// What stands above the picture of a run, beside its settings.
@@ -229,10 +238,7 @@ impl Store {
     pub fn heading(&self, which: Which) -> Vec<ResultLine> {
         // A loss in one partition must not stand above the intact log of another.
         let is_drawn = |result: &&RunResult| {
-            result
-                .partition()
-                .zip(self.opened_partition())
-                .is_none_or(|(own, opened)| own == opened)
+            self.opened_partition().is_none_or(|opened| opened == result.now.subject.partition)
         };
         let shown = [Which::Before, Which::Now].map(|which| self.shown(which));
         let (run, position) = shown[which as usize];
@@ -341,18 +347,20 @@ impl Store {
         let has_details = self.stage().has_details || self.result().is_none();
         let (stage, subject) = (Stage { has_details, ..self.stage() }, self.subject(which));
         let height = |scene: SceneSnapshot, opened| {
-            self.diagram_with(&subject, &self.part_of(scene, opened), 0, stage).least_height()
+            self.diagram_with(&subject, &self.part_of(which, scene, opened), 0, stage)
+                .least_height()
         };
         let scene = self.runs.last_scene(which);
         // The moments go from the map to one partition's logs and back, in one frame.
         match self
-            .moments()
+            .result()
+            .and_then(|result| result.side(which))
             .filter(|_| self.opened.is_none() && self.has_placement() && self.needs_map())
         {
-            Some(moments) => {
-                height(scene.clone(), None).max(height(scene, Some(moments.partition)))
+            Some(side) => {
+                height(scene.clone(), None).max(height(scene, Some(side.subject.partition)))
             }
-            None => height(scene, self.opened_partition()),
+            None => height(scene, self.opened_in(which)),
         }
     }
 }

@@ -123,7 +123,8 @@ impl Store {
 
     /// The user's own cluster, with the brokers that the settings have added.
     fn stress_cluster(&self) -> Option<Scenario> {
-        let healthy = Some(&*self.derived.failures[0].scenario).filter(|it| it.is_own_cluster())?;
+        let healthy =
+            Some(&*self.derived.table_failures[0].scenario).filter(|it| it.is_own_cluster())?;
         let changed = healthy.on_changed_cluster(None, &self.choices.settings.without_version());
         Some(changed.map_or_else(|| healthy.clone(), |it| it.scenario))
     }

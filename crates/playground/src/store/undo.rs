@@ -3,6 +3,7 @@
 use highwater_scenario::BranchId;
 use highwater_storyboard::runs::SavedResult;
 
+use super::failures::Pinned;
 use super::{Choices, Store};
 use crate::playback::Playback;
 
@@ -10,6 +11,8 @@ use crate::playback::Playback;
 pub(super) struct Snapshot {
     choices: Choices,
     result: Option<SavedResult>,
+    /// The pin, if the change has exchanged it with the present setup.
+    pinned: Option<Option<Pinned>>,
     position: usize,
     is_at_result: bool,
     clock: Playback,
@@ -30,6 +33,13 @@ impl UndoStack {
     /// Makes one change of those since it had this depth.
     pub(super) fn merge_since(&mut self, depth: usize) {
         self.past.truncate(depth + 1);
+    }
+
+    /// Makes this pin part of the moment before the last change.
+    pub(super) fn restore_pin_on_undo(&mut self, pinned: Option<Pinned>) {
+        if let Some(last) = self.past.last_mut() {
+            last.pinned = Some(pinned);
+        }
     }
 
     /// Notes the moment before a change.
@@ -56,6 +66,7 @@ impl Store {
         Snapshot {
             choices: self.choices.clone(),
             result: self.runs.save_result(),
+            pinned: None,
             position: self.position,
             is_at_result: self.is_at_result,
             clock: self.clock,
@@ -63,8 +74,9 @@ impl Store {
     }
 
     pub(super) fn undo(&mut self) {
-        let now = self.snapshot();
+        let mut now = self.snapshot();
         if let Some(before) = self.undo_stack.past.pop() {
+            now.pinned = before.pinned.as_ref().map(|_| self.pinned.clone());
             self.restore(before);
         } else if let Some(position) = self.runs.now.undo() {
             self.notice = None;
@@ -78,7 +90,8 @@ impl Store {
 
     pub(super) fn redo(&mut self) {
         if let Some(after) = self.undo_stack.future.pop() {
-            self.undo_stack.past.push(self.snapshot());
+            let pinned = after.pinned.as_ref().map(|_| self.pinned.clone());
+            self.undo_stack.past.push(Snapshot { pinned, ..self.snapshot() });
             self.restore(after);
         }
     }
@@ -86,6 +99,9 @@ impl Store {
     fn restore(&mut self, snapshot: Snapshot) {
         self.forget_search();
         (self.notice, self.last_set, self.plays_finding) = (None, None, false);
+        if let Some(pinned) = snapshot.pinned {
+            self.pinned = pinned;
+        }
         self.choose(snapshot.choices);
         if let Some(result) = snapshot.result {
             self.runs.restore_result(result);

@@ -67,15 +67,15 @@ fn the_ends_of_two_generations_differ_by_the_record() {
         Broker 0 HW | 1 | ≠ 2
         Broker 0 Log | m1 (epoch 5) | ≠ m1 (epoch 5), m2 (epoch 5)
 
-        Result with KIP-101. Gain: nothing is lost (before: 1 lost). Cost: none in this failure.
+        Result with KIP-101. Gain: nothing is lost (before: 1 lost). Cost: none here; in both runs the topic can’t take writes twice, for 18 s in all.
 
         HW-based · 18.01 s
-          Harm: 1 acknowledged record is lost; writes stop twice, for 18 s in all.
+          Harm: 1 acknowledged record is lost; the topic can’t take writes twice, for 18 s in all.
           m2, acknowledged with acks=all, is lost.
           Who lost it: broker 0 (truncated to its own HW)
           Last copy: broker 1
         KIP-101 · 18.12 s
-          No record is lost, but writes stop twice, for 18 s in all.
+          No record is lost, but the topic can’t take writes twice, for 18 s in all.
     "#]]
     .assert_eq(&plain::write(&answer));
 }
@@ -88,7 +88,10 @@ fn columns_stand_at_the_time_of_the_moment() {
     for question in ["compare hw,kip101,kip279,kip320", "compare gen=hw|gen=elr&min=2"] {
         for (caption, _, notes) in figures(&asked(at(&timeline, position), question)) {
             assert!(caption.ends_with(&format!(" · {time} ms")), "{caption}");
-            assert!(notes[0].starts_with("No record is lost, but writes stop"), "{notes:?}");
+            assert!(
+                notes[0].starts_with("No record is lost, but the topic can’t take writes"),
+                "{notes:?}"
+            );
         }
     }
     // What a column will lose later is said as what it is.

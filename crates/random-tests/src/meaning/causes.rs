@@ -117,6 +117,7 @@ fn was_made(evidence: &Evidence<'_>, decision: &Decision) -> Option<bool> {
         }
         DecisionKind::UncleanSettingIgnored => !end.kafka().supports_unclean_setting(),
         DecisionKind::ElectedStale(broker) => elects(broker) && !was_eligible(broker)?,
+        DecisionKind::ElectedUncleanly(broker, _) => elects(broker) && !was_eligible(broker)? && !state.holds(broker, record?),
         DecisionKind::ElectedWithout(broker) => elects(broker) && !state.holds(broker, record?) && !state.copies(record?).is_empty(),
         DecisionKind::NotEligible { running } => none_is_eligible(state, id, running)?,
         DecisionKind::FailureUnnoticed(broker) => state.leader(id) == Some(broker) && !state.has_process(broker),
@@ -137,6 +138,8 @@ fn was_made(evidence: &Evidence<'_>, decision: &Decision) -> Option<bool> {
         DecisionKind::NotElected(broker) => state.leader(id).is_none() && !state.isr(id).contains(broker) && !state.registration(id)?.elr.contains(&broker),
         DecisionKind::Recovering(broker) => state.has_process(broker) && !state.leads(broker, id),
         DecisionKind::ElectedWith(broker) => elects(broker) && state.holds(broker, record?),
+        DecisionKind::ElectedWithNewDisk(broker) => elects(broker) && state.replaced_disks().contains(broker) && !state.holds(broker, record?),
+        DecisionKind::CopiesLost(brokers) => all_copies_failed(brokers, &|fact, broker| *fact == Fact::CopyDeleted { partition: id, broker } || *fact == Fact::Stopped { broker, how: Stop::PowerCut })?,
         DecisionKind::ElectedAfterUncleanShutdown(broker) => {
             elects(broker) && was_eligible(broker)? && has_dropped(broker)? && (state.replaced_disks().contains(broker) || has_stopped(broker, Stop::PowerCut))
         }

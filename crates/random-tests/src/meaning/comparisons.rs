@@ -107,7 +107,10 @@ fn check_measures(report: &mut Report, [old, new]: [&Measured<'_>; 2], compariso
 fn is_better(better: &Measured<'_>, worse: &Measured<'_>, measure: Measure) -> bool {
     let is_less = better.value(measure) < worse.value(measure);
     let paused = |run: &Measured<'_>| run.tally.pauses(run.state.now()).iter().sum::<Millis>();
+    let is_repaired = worse.stated.outages(measure).is_some_and(|it| it.ending.repair().is_some());
     match measure {
+        // An outage that waits for a repair is as long as the script makes it.
+        _ if is_repaired => results::has_repair(worse.evidence) && worse.value(measure) > 0,
         // The loss of a whole log is worse than that of any part.
         Measure::Lost => {
             is_less

@@ -137,11 +137,16 @@ impl<'a> Measured<'a> {
         );
         let any = |holds: &dyn Fn(PartitionId) -> bool| state.data_partitions().any(holds);
         match wait {
-            WaitsFor::Broker(id) => down.contains(&id),
-            WaitsFor::Brokers(count) => count as usize <= down.len(),
-            WaitsFor::EligibleReplica => {
-                down.len() > 1 && any(&|id| state.acting_leader(id).is_none())
+            WaitsFor::Brokers { needed, ids } => {
+                usize::from(needed) <= down.len()
+                    && ids.iter().flatten().all(|id| down.contains(id))
             }
+            WaitsFor::Zone { name, .. } => {
+                let (config, rack) = (state.config(), state.config().rack_named(&name));
+                state.brokers().iter().all(|it| config.rack_of_broker(it.id) != rack || !it.is_up())
+            }
+            WaitsFor::Quorum => state.voters().iter().any(|voter| !voter.is_up),
+            WaitsFor::Network => state.cut_links().next().is_some(),
             WaitsFor::Controller => state.active_controller().is_none(),
             WaitsFor::Leader => any(&|id| !state.accepts_writes(id, Acks::Leader)),
             WaitsFor::LargerIsr => any(&|id| state.is_below_minimum(id)),

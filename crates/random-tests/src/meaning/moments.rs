@@ -35,8 +35,8 @@ pub(super) fn check(
                 let state = State(&cluster);
                 report.check(
                     state,
-                    &(statement, &own.record),
-                    holds(run, state, moments.partition, own, statement),
+                    &(statement, &own.subject.record),
+                    holds(run, state, own.subject.partition, own, statement),
                 );
             }
         }
@@ -50,7 +50,7 @@ fn holds(
     moment: &RunMoment,
     statement: &Statement,
 ) -> Option<bool> {
-    let record = moment.record.as_ref().and_then(|name| state.record_named(name));
+    let record = moment.subject.record.as_ref().and_then(|name| state.record_named(name));
     let batch_id =
         record.and_then(|record| state.ledger().batch_of(record)).map(|(batch, _)| batch);
     let (batch, copies) = (
@@ -91,6 +91,8 @@ fn holds(
                 BrokerFault::DiskLoss => state.replaced_disks().contains(broker),
             }
         }),
+        Statement::ZoneLosesPower(zone, brokers) => brokers.iter().all(|broker| state.config().rack_of_broker(broker) == Some(zone) && !state.has_process(broker)),
+        Statement::Starts(brokers) => brokers.iter().all(|broker| past().any(|fact| *fact == Fact::Started { broker })),
         Statement::CutOff { broker, from, includes_controller } => from.iter().map(Node::Broker).chain(includes_controller.then_some(Node::Controller)).all(|other| {
             let ends = [Node::Broker(broker), other];
             past().any(|fact| matches!(fact, Fact::LinkCut { a, b } if ends.contains(a) && ends.contains(b)))

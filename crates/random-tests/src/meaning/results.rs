@@ -313,9 +313,8 @@ fn writes_hold(evidence: &Evidence<'_>, tally: &Tally, result: WritesResult) -> 
             failed == 0 && evidence.run.last().ledger().ack_latencies().any(|(_, it)| it == ms)
         }
         WritesResult::Waited(ms) | WritesResult::Paused(ms) => failed == 0 && pause_for(ms),
-        WritesResult::WaitedForRestart(ms) => {
-            failed == 0 && pause_for(ms) && evidence.has(|it| matches!(it, Fact::Started { .. }))
-        }
+        WritesResult::WaitedForRepair(ms) => failed == 0 && pause_for(ms) && has_repair(evidence),
+        WritesResult::NotAttempted => failed == 0 && !evidence.run.is_live(),
         WritesResult::WaitsGrew(ms) => {
             failed == 0 && evidence.run.last().ledger().ack_latencies().any(|(_, time)| time == ms)
         }
@@ -353,4 +352,14 @@ fn writes_hold(evidence: &Evidence<'_>, tally: &Tally, result: WritesResult) -> 
         WritesResult::NotSimulated => evidence.run.last_clusters().next_at().is_none(),
         WritesResult::NeverWork => tally.acknowledged == 0,
     }
+}
+
+/// Whether a node or a link has come back in a run.
+pub(super) fn has_repair(evidence: &Evidence<'_>) -> bool {
+    evidence.has(|fact| {
+        matches!(
+            fact,
+            Fact::Started { .. } | Fact::ControllerStarted { .. } | Fact::LinkHealed { .. }
+        )
+    })
 }

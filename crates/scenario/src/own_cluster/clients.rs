@@ -64,6 +64,37 @@ impl Scenario {
         scenario
     }
 
+    /// As [`Scenario::with_script_of`], but the clients with which this script begins stay as they are.
+    pub(crate) fn with_faults_of(&self, other: &Scenario) -> Scenario {
+        let mut scenario = self.with_script_of(other);
+        if let Some((own, fitted)) = self.clients().zip(scenario.clients().map(<[_]>::len)) {
+            // The lines are those of the other script.
+            let own = own.iter().map(|statement| Statement::of(statement.action.clone()));
+            scenario.script.splice(..fitted, own);
+        }
+        scenario
+    }
+
+    /// The first statements of the script, which set up and start its clients; `None` unless they start traffic.
+    fn clients(&self) -> Option<&[Statement]> {
+        let starts_traffic =
+            |it: &Statement| it.action.command().and_then(Command::traffic_plan).is_some();
+        let is_of_client = |it: &&Statement| {
+            let sets_up = matches!(
+                it.action.command(),
+                Some(
+                    Command::Consume(..)
+                        | Command::ConsumeInRack(..)
+                        | Command::SetIdempotence(_)
+                        | Command::Producer(_)
+                )
+            );
+            !it.is_user_action && (sets_up || starts_traffic(it))
+        };
+        let clients = &self.script[..self.script.iter().take_while(is_of_client).count()];
+        clients.iter().any(starts_traffic).then_some(clients)
+    }
+
     /// Takes the script of a scenario with another cluster. Returns how many of its commands don't apply to this one.
     pub(super) fn fit_script(&mut self, source: &Scenario, producer: ProducerSetup) -> usize {
         self.moment_edits.clear();

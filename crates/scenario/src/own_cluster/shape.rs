@@ -1,4 +1,4 @@
-//! What two clusters can differ in, and still be compared in one failure.
+//! What two clusters can differ in, and how one of them plays the failure of the other.
 
 use highwater_protocol::control::RackId;
 use highwater_protocol::lag::Millis;
@@ -8,7 +8,7 @@ use crate::model::Scenario;
 use crate::roles::BrokerRef;
 use crate::script::Action;
 
-/// The choices of the cluster's and the producer's menus that keep the topics and the kinds of clients.
+/// The choices of the cluster's and the producer's menus.
 #[doc(hidden)]
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct ClusterShape {
@@ -47,30 +47,19 @@ impl ClusterShape {
 }
 
 impl Scenario {
-    /// Whether the clusters of two scenarios can play one script and be compared. With other partitions, a mirror or
-    /// sizes, the records of the two runs would not be the same.
+    /// Whether two scenarios have the same cluster, topics and producer. A script that is written for its cluster
+    /// plays on no other, so any scenario has the cluster of such a one.
     #[doc(hidden)]
     #[must_use]
-    pub fn has_comparable_cluster(&self, other: &Scenario) -> bool {
-        let workload =
-            |scenario: &Scenario| {
-                let topics = scenario.topics.iter();
-                (
-                    Vec::from_iter(topics.map(|topic| {
-                        (topic.name.clone(), topic.partitions, topic.assignments.len())
-                    })),
-                    scenario.config.group.is_some(),
-                    scenario.config.mirror.is_some(),
-                    scenario.has_sizes(),
-                )
-            };
-        self.has_changeable_cluster()
-            && other.has_changeable_cluster()
-            && self.node_ids() == other.node_ids()
-            && workload(self) == workload(other)
+    pub fn has_cluster_of(&self, other: &Scenario) -> bool {
+        std::ptr::eq(self, other)
+            || !(self.fits_any_cluster() && other.fits_any_cluster())
+            || (&self.config, &self.topics, self.placement, &self.kept_timings)
+                == (&other.config, &other.topics, other.placement, &other.kept_timings)
+                && ProducerSetup::of(self) == ProducerSetup::of(other)
     }
 
-    /// This cluster with the script of a comparable one. A failure of a zone hits the rack of the first replica, which
+    /// This cluster and its clients with the faults of another. A failure of a zone hits the rack of the first replica, which
     /// can be another rack in each cluster. A rack that the user has named stays the same.
     #[doc(hidden)]
     #[must_use]
@@ -81,7 +70,7 @@ impl Scenario {
         if let Some((own, first)) = own.zip(racks.first().map(|rack| **rack)) {
             racks.into_iter().filter(|rack| **rack == first).for_each(|rack| *rack = own);
         }
-        self.with_script_of(&script)
+        self.with_faults_of(&script)
     }
 
     /// The racks that the script names before the user's actions.

@@ -6,6 +6,7 @@ use highwater_engine::config::ClusterConfig;
 use highwater_engine::config::Controllers;
 
 use crate::model::Scenario;
+use crate::settings::Settings;
 
 /// Where brokers and controllers run.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -41,6 +42,16 @@ impl SiteLayout {
     pub fn of(config: &ClusterConfig) -> Option<SiteLayout> {
         let racks = [config.racks.clone(), config.controller_racks.clone()];
         SiteLayout::ALL.into_iter().find(|layout| layout.racks() == racks)
+    }
+
+    /// Each rack has as many brokers and replicas, and any one rack can fail without taking the ISR below the minimum.
+    pub(super) fn usual_settings(self, settings: &Settings, brokers: u8) -> Settings {
+        let racks = self.racks()[0].len().max(1) as u8;
+        let replicas = if racks == 2 { 4 } else { 3 };
+        settings
+            .with_brokers(Some((brokers / racks * racks).max(replicas)))
+            .with_replication_factor(Some(replicas))
+            .with_min_insync_replicas(Some(2))
     }
 
     /// Sites bring a quorum: a controller that can't fail would make every layout look safe.

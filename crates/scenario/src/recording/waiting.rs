@@ -17,6 +17,14 @@ pub(crate) const STEPPED_WITHOUT_SIZES: Millis = 2 * 3_600_000;
 /// Within this time every idle follower gets a fetch response, with the default `replica.fetch.wait.max.ms`.
 const FETCH_ROUND_MS: Millis = 1_000;
 
+/// A time that is being let pass.
+#[derive(Clone, Copy)]
+pub(crate) struct Wait {
+    until: Millis,
+    skips_idle_time: bool,
+    idle_from: Millis,
+}
+
 impl Recording {
     /// Skips as much as it can of the time before `until` and before `ends` holds, or else takes a step.
     pub(crate) fn proceed(
@@ -82,13 +90,26 @@ impl Recording {
 
     /// Lets so much time pass, with what happens in it.
     pub(crate) fn go_on(&mut self, ms: Millis) {
+        self.continue_wait(self.begin_wait(ms), u32::MAX);
+    }
+
+    pub(crate) fn begin_wait(&self, ms: Millis) -> Wait {
         let until = self.head.now().saturating_add(ms);
         let saves_steps = self.source().config().saves_steps();
         let skips_idle_time =
             (saves_steps || until > STEPPED_WITHOUT_SIZES) && !self.head.has_sizes();
         let idle_from =
             self.head.now() + if saves_steps { 2 * FETCH_ROUND_MS } else { SETTLE_MS_MAX };
+        Wait { until, skips_idle_time, idle_from }
+    }
+
+    /// Goes on until the wait has ended, or until the recording has done this much work. Returns whether it has ended.
+    pub(crate) fn continue_wait(&mut self, wait: Wait, work_max: u32) -> bool {
+        let Wait { until, skips_idle_time, idle_from } = wait;
         while !self.is_full() && self.head.next_at().is_some_and(|at| at <= until) {
+            if self.work > work_max {
+                return false;
+            }
             let is_idle = skips_idle_time && idle_from <= self.head.now();
             match is_idle.then(|| self.head.idle_time(until)).flatten() {
                 Some(time) => self.skip(time),
@@ -99,6 +120,7 @@ impl Recording {
             self.head.run_until(until, &mut self.scratch);
             self.push(FrameCause::Time, StepKind::Other);
         }
+        true
     }
 
     /// Lets the time pass until a place, if the recording ends before it.

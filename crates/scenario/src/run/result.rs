@@ -1,6 +1,7 @@
 //! What came of playing a script.
 
 use highwater_engine::Refusal;
+use highwater_protocol::lag::Millis;
 
 use crate::captions::Caption;
 use crate::condition::Condition;
@@ -75,6 +76,9 @@ pub struct Executed {
     pub line: u32,
     /// The position after it.
     pub position: usize,
+    /// The time at that position.
+    #[doc(hidden)]
+    pub at: Millis,
     /// What was done.
     pub action: Action,
 }

@@ -11,6 +11,7 @@ use highwater_protocol::lag::Millis;
 use serde::{Deserialize, Serialize};
 
 use super::Timeline;
+use crate::branches::UserActionKind;
 use crate::outcome::user_partitions;
 use crate::roles::BrokerRef;
 use crate::script::Action;
@@ -116,6 +117,35 @@ impl Timeline {
             }
         }
         lines
+    }
+
+    /// The times at which the script or the user has done something that can end an outage, each with
+    /// whether that was the start of a node.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn repair_times(&self) -> Vec<(Millis, bool)> {
+        let can_repair = |command: &Command| match Fault::of(command) {
+            Some(fault) => {
+                matches!(fault, Fault::Host(_)) || matches!(command, Command::Restart(..))
+            }
+            None => {
+                !matches!(command, Command::Produce(_) | Command::Flush(_) | Command::Consume(..))
+            }
+        };
+        let scripted =
+            self.played.executed.iter().filter_map(|it| Some((it.at, it.action.command()?)));
+        let by_hand = self.user_actions().iter().filter_map(|action| match &action.kind {
+            UserActionKind::Command(command) => Some((self.time_at(action.position), &**command)),
+            UserActionKind::Advance(_) => None,
+        });
+        let repairs = scripted.chain(by_hand).filter(|(_, command)| can_repair(command));
+        let is_start = |command: &Command| {
+            matches!(
+                command,
+                Command::Start(_) | Command::StartController(_) | Command::StartMember(_)
+            )
+        };
+        repairs.map(|(at, command)| (at, is_start(command))).collect()
     }
 
     /// The faults of each line, and how often they happened.

@@ -6,6 +6,7 @@ use highwater_engine::start::ConfigError;
 use highwater_protocol::lag::Millis;
 
 use super::Timeline;
+use super::pending::at_once;
 use crate::branches::{BranchId, Branches};
 use crate::budget::Exhaustion;
 use crate::fit::Fit;
@@ -25,7 +26,7 @@ impl Timeline {
     /// A [`ConfigError`] for a scenario that was put together by hand and does not fit; one that
     /// was read from text always does.
     pub fn run(scenario: Rc<Scenario>, settings: Settings) -> Result<Timeline, ConfigError> {
-        Timeline::play_fitted(scenario, settings, Keep::Frames)
+        at_once(Timeline::play_fitted(scenario, settings, Keep::Frames))
     }
 
     /// As [`Timeline::run`], but keeps only the last state and the outcome. Its digests differ.
@@ -34,7 +35,7 @@ impl Timeline {
     /// As [`Timeline::run`].
     #[doc(hidden)]
     pub fn run_to_end(scenario: Rc<Scenario>, settings: Settings) -> Result<Timeline, ConfigError> {
-        Timeline::play_fitted(scenario, settings, Keep::Outcome)
+        at_once(Timeline::play_fitted(scenario, settings, Keep::Outcome))
     }
 
     /// Plays a scenario as if these were its own settings: a line that can't be done ends the script.
@@ -42,7 +43,7 @@ impl Timeline {
     /// # Errors
     /// As [`Timeline::run`].
     pub fn run_strict(scenario: Rc<Scenario>, settings: Settings) -> Result<Timeline, ConfigError> {
-        Timeline::play_as(scenario, settings, Fit::Authored, Keep::Frames)
+        at_once(Timeline::play_as(scenario, settings, Fit::Authored, Keep::Frames))
     }
 
     /// As [`Timeline::run_strict`], but keeps only the last state and the outcome.
@@ -54,7 +55,7 @@ impl Timeline {
         scenario: Rc<Scenario>,
         settings: Settings,
     ) -> Result<Timeline, ConfigError> {
-        Timeline::play_as(scenario, settings, Fit::Authored, Keep::Outcome)
+        at_once(Timeline::play_as(scenario, settings, Fit::Authored, Keep::Outcome))
     }
 
     /// The part of [`crate::budget::WORK_MAX`] that the script has used.
@@ -83,15 +84,15 @@ impl Timeline {
         self.recording().is_full().then(|| Exhaustion::of(self.last_clusters()))
     }
 
-    fn play_fitted(
+    pub(super) async fn play_fitted(
         scenario: Rc<Scenario>,
         settings: Settings,
         keep: Keep,
     ) -> Result<Timeline, ConfigError> {
         let fit = scenario.fit(&settings);
-        let run = Timeline::play_as(Rc::clone(&scenario), settings, fit, keep)?;
+        let run = Timeline::play_as(Rc::clone(&scenario), settings, fit, keep).await?;
         if run.fit() == Fit::OtherGeneration && !run.tells_the_same_story()? {
-            return Timeline::play_as(scenario, settings, Fit::Changed, keep);
+            return Timeline::play_as(scenario, settings, Fit::Changed, keep).await;
         }
         Ok(run)
     }
@@ -105,25 +106,25 @@ impl Timeline {
             return Ok(self.played.is_as_expected());
         }
         let own = self.settings.without_version();
-        let own = Timeline::play_as(Rc::clone(&self.scenario), own, Fit::Authored, Keep::Outcome)?;
+        let own = Timeline::run_strict_to_end(Rc::clone(&self.scenario), own)?;
         Ok(RunOutcome::of_records(own.last()) == RunOutcome::of_records(self.last())
             && own.pair().map(|it| it.counts()) == self.pair().map(|it| it.counts()))
     }
 
-    fn play_as(
+    async fn play_as(
         scenario: Rc<Scenario>,
         settings: Settings,
         fit: Fit,
         keep: Keep,
     ) -> Result<Timeline, ConfigError> {
-        let attempt = |scenario: &Scenario| {
+        let attempt = async |scenario: &Scenario| {
             let mut recording = Recording::new(settings.start_clusters(scenario)?, keep);
-            let played = run::play(scenario, &settings, fit, &mut recording);
+            let played = run::play(scenario, &settings, fit, &mut recording).await;
             Ok((recording, played))
         };
-        let (mut recording, mut played) = attempt(&scenario)?;
+        let (mut recording, mut played) = attempt(&scenario).await?;
         if can_be_shorter(&recording, &played.end) {
-            (recording, played) = attempt(&scenario.as_long_run())?;
+            (recording, played) = attempt(&scenario.as_long_run()).await?;
         }
         let script_duration = recording.head().now();
         // An overloaded cluster never becomes quiet.

@@ -166,7 +166,7 @@ impl Decision {
 
     /// Whether another run makes this decision of a run too, about the same record or at least as often.
     pub(super) fn is_also_in(&self, run: &Timeline, other: &Timeline) -> bool {
-        let write = || Write::named(other, self.record.as_ref()?);
+        let write = || Write::named(run, self.record.as_ref()?)?.in_run(other);
         let is_same = |decision: Option<Decision>| {
             decision.is_some_and(|decision| decision.kind == self.kind)
         };

@@ -9,7 +9,7 @@ use highwater_protocol::quorum::is_majority;
 use highwater_protocol::{BrokerId, BrokerSet};
 use highwater_scenario::Timeline;
 
-use super::{Decision, DecisionKind, differ};
+use super::{Decision, DecisionKind, Unclean, differ};
 use crate::alignment::Alignment;
 use crate::faults::is_lost_disk;
 use crate::write::{Write, is_power_loss};
@@ -144,12 +144,28 @@ pub(super) fn without_record(
     leader: BrokerId,
 ) -> DecisionKind {
     let run = write.run;
+    if let DecisionKind::ElectedStale(_) = election.kind {
+        let is_last_leader = |event: &Event| {
+            matches!(event.fact, Fact::LeaderElected { from: ElectedFrom::LastKnownLeader, .. })
+        };
+        let reason = if run.events_at(election.position).iter().any(is_last_leader) {
+            Unclean::LastLeader
+        } else if run.state_at(election.position).elects_uncleanly(election.partition) {
+            Unclean::Setting
+        } else {
+            Unclean::Operator
+        };
+        return DecisionKind::ElectedUncleanly(leader, reason);
+    }
     let removals = write.removals().filter(|(broker, event)| {
         *broker == leader && run.position_of(event.id) <= Some(election.position)
     });
     let Some((_, removal)) = removals.last() else { return DecisionKind::ElectedWithout(leader) };
     let is_data_loss = is_power_loss(&removal.fact) || is_lost_disk(removal, run);
     match (election.kind, &removal.fact) {
+        (DecisionKind::Elected(_), _) if is_lost_disk(removal, run) => {
+            DecisionKind::ElectedWithNewDisk(leader)
+        }
         (DecisionKind::Elected(_), _) if is_data_loss => {
             DecisionKind::ElectedAfterUncleanShutdown(leader)
         }

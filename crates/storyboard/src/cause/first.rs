@@ -53,7 +53,7 @@ fn only_in(run: &Timeline, event: &Event, other: &Timeline) -> Option<[Decision;
         }
         Fact::Appended { batch, .. } => {
             let accepted = Write::of_record(run, run.last().ledger().batch(batch).first)?;
-            let rejected = Write::named(other, &accepted.name)?;
+            let rejected = accepted.in_run(other)?;
             let response = rejected
                 .events(|fact| is_append(fact) || is_rejection(fact))
                 .find(|response| event.at <= response.at)?;

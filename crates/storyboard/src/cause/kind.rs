@@ -35,6 +35,8 @@ pub enum DecisionKind {
     ElectedStale(BrokerId),
     /// The elected broker lacked the record, which another broker still had.
     ElectedWithout(BrokerId),
+    /// The same in an unclean election.
+    ElectedUncleanly(BrokerId, Unclean),
     /// There was no leader, and none of the running replicas was in the ISR or the ELR.
     NotEligible {
         running: BrokerSet,
@@ -49,6 +51,8 @@ pub enum DecisionKind {
     DisksLost(BrokerSet),
     /// Only these brokers had the record, and they lost power before they flushed it.
     Unflushed(BrokerSet),
+    /// Only these brokers had the record. Some lost their disks, and the others lost power before they flushed it.
+    CopiesLost(BrokerSet),
     /// These brokers had the record too.
     AlsoOn(BrokerSet),
     Stored {
@@ -88,7 +92,9 @@ pub enum DecisionKind {
     Recovering(BrokerId),
     /// The elected broker had the record.
     ElectedWith(BrokerId),
-    /// The broker lost the record with its memory or its disk, and stayed in the ISR.
+    /// The broker lost the record with its disk, and stayed in the ISR.
+    ElectedWithNewDisk(BrokerId),
+    /// The broker lost the record with its memory, and stayed in the ISR.
     ElectedAfterUncleanShutdown(BrokerId),
     /// The broker left the ELR when it registered again.
     IneligibleAfterUncleanShutdown(BrokerId),
@@ -171,6 +177,15 @@ pub enum DecisionKind {
     SkippedAborted,
     Producer(ProducerDecision),
     Group(GroupDecision),
+}
+
+/// What has allowed an unclean election.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum Unclean {
+    Setting,
+    Operator,
+    /// No replica was eligible, and the broker was the last known leader.
+    LastLeader,
 }
 
 /// What a decision is about.
@@ -284,6 +299,7 @@ impl DecisionKind {
             | Self::UncleanSettingIgnored
             | Self::ElectedStale(_)
             | Self::ElectedWithout(_)
+            | Self::ElectedUncleanly(..)
             | Self::NotEligible { .. }
             | Self::FailureUnnoticed(_)
             | Self::WroteToFormerLeader(_)
@@ -292,6 +308,7 @@ impl DecisionKind {
             | Self::Recovering(_)
             | Self::NotElected(_)
             | Self::ElectedAfterUncleanShutdown(_)
+            | Self::ElectedWithNewDisk(_)
             | Self::IneligibleAfterUncleanShutdown(_)
             | Self::ElectedAfterRemoval(_)
             | Self::ElrCleared
@@ -336,6 +353,7 @@ impl DecisionKind {
             | Self::Majority { .. }
             | Self::NoMajority { .. } => Question::Quorum,
             Self::DisksLost(_)
+            | Self::CopiesLost(_)
             | Self::Unflushed(_)
             | Self::AlsoOn(_)
             | Self::Stored { .. }
@@ -360,12 +378,14 @@ impl DecisionKind {
             | Self::NoSuccessor(broker)
             | Self::ElectedStale(broker)
             | Self::ElectedWithout(broker)
+            | Self::ElectedUncleanly(broker, _)
             | Self::FailureUnnoticed(broker)
             | Self::WroteToFormerLeader(broker)
             | Self::ElectedWith(broker)
             | Self::Recovering(broker)
             | Self::NotElected(broker)
             | Self::ElectedAfterUncleanShutdown(broker)
+            | Self::ElectedWithNewDisk(broker)
             | Self::IneligibleAfterUncleanShutdown(broker)
             | Self::ElectedAfterRemoval(broker)
             | Self::LeaderUnreachable(broker)
@@ -383,6 +403,7 @@ impl DecisionKind {
             Self::WaitedFor(brokers)
             | Self::NotEligible { running: brokers }
             | Self::DisksLost(brokers)
+            | Self::CopiesLost(brokers)
             | Self::Unflushed(brokers)
             | Self::AlsoOn(brokers) => brokers,
             _ => BrokerSet::default(),

@@ -1,28 +1,25 @@
 //! The decision by which a record was lost, and the one by which another run kept it.
 
-use std::collections::BTreeSet;
-
 use highwater_assessment::assessment::{Measure, OUTAGE_MS};
-use highwater_engine::Fact;
+use highwater_engine::{Event, Fact};
 use highwater_protocol::BrokerSet;
 use highwater_protocol::leader::effective_min_isr;
 use highwater_protocol::produce::Acks;
-use highwater_protocol::sorting::InsertAll;
 use highwater_scenario::Timeline;
-use highwater_scenario::outcome::is_data;
 
 use super::{Decision, DecisionKind, Question, differ, election, outage, truncation};
 use crate::alignment::Alignment;
 use crate::faults::is_lost_disk;
-use crate::write::{Write, is_append, is_power_loss, is_rejection, label};
+use crate::write::{Write, is_append, is_power_loss, is_rejection, lost_only_in, lost_records};
 
 pub(super) fn of_run(run: &Timeline, measure: Measure) -> Option<Decision> {
-    let write = Write::named(run, &lost_names(run, measure).next()?)?;
+    let write = Write::of_record(run, lost_records(run.last(), measure).next()?)?;
     // Older records can be lost along with the write that the lowered minimum let in.
     let is_finalized = run.last().kafka() != run.last().initial_kafka();
     let after_finalizing = || {
-        by_finalizing(&write)
-            .or_else(|| by_finalizing(&Write::named(run, &lost_names(run, measure).last()?)?))
+        by_finalizing(&write).or_else(|| {
+            by_finalizing(&Write::of_record(run, lost_records(run.last(), measure).last()?)?)
+        })
     };
     early_ack(&write)
         .or_else(|| is_finalized.then(after_finalizing)?)
@@ -36,10 +33,9 @@ pub(super) fn of_change(
     worse: &Timeline,
     measure: Measure,
 ) -> Option<[Decision; 2]> {
-    let shared: BTreeSet<_> = lost_names(better, measure).insert_all();
-    let name = lost_names(worse, measure).find(|name| !shared.contains(name))?;
-    let (kept, lost) = (Write::named(better, &name)?, Write::named(worse, &name)?);
-    // Several flows of traffic can give one name to different writes in two runs.
+    let lost = Write::of_record(worse, lost_only_in(worse, better, measure).next()?)?;
+    let kept = lost.in_run(better)?;
+    // The nearest write of the other run can be one of another flow.
     let acks = |run: &Timeline| (run.acks(), run.weakest_acks());
     if lost.batch.is_traffic() && kept.batch.acks != lost.batch.acks && acks(better) == acks(worse)
     {
@@ -47,20 +43,6 @@ pub(super) fn of_change(
     }
     let questions = [truncation::of_changed_loss, by_minimum, by_ack, by_copies_or_election];
     questions.into_iter().find_map(|question| differ([better, worse], question(&kept, &lost)?))
-}
-
-/// The lost offset commits for that measure, and the lost records of applications for any other.
-fn lost_names(run: &Timeline, measure: Measure) -> impl Iterator<Item = String> {
-    let end = run.last();
-    let batches = end.ledger().batches().filter(move |(_, batch)| {
-        if measure == Measure::LostCommits {
-            end.ledger().commit_in(batch.first).is_some()
-        } else {
-            is_data(end, batch)
-        }
-    });
-    let records = batches.flat_map(|(id, batch)| (0..batch.count).map(move |index| (id, index)));
-    records.filter(|(id, index)| end.is_lost(*id, *index)).map(|record| label(end, record))
 }
 
 fn by_minimum(kept: &Write<'_>, lost: &Write<'_>) -> Option<[Decision; 2]> {
@@ -106,8 +88,7 @@ fn by_ack(kept: &Write<'_>, lost: &Write<'_>) -> Option<[Decision; 2]> {
 }
 
 fn by_copies_or_election(kept: &Write<'_>, lost: &Write<'_>) -> Option<[Decision; 2]> {
-    // Traffic to several partitions can give the same name to different writes in two runs.
-    let loss = after_ack(lost).filter(|loss| loss.partition == kept.batch.partition)?;
+    let loss = after_ack(lost)?;
     let time = Alignment::new(lost.run, kept.run).in_other(lost.run.time_at(loss.position));
     let position = kept.run.position_at(time);
     let state = kept.run.state_at(position);
@@ -117,7 +98,8 @@ fn by_copies_or_election(kept: &Write<'_>, lost: &Write<'_>) -> Option<[Decision
     }
     let other = match loss.kind {
         kind if kind.question() == Question::Election => {
-            let leadership = election::settled(kept.run, loss.partition, time, kind.brokers())?;
+            let leadership =
+                election::settled(kept.run, kept.batch.partition, time, kind.brokers())?;
             let mut answer = leadership.kind;
             let is_stale = matches!(answer, DecisionKind::ElectedStale(_));
             if is_stale || leadership.is_also_in(kept.run, lost.run) {
@@ -168,14 +150,16 @@ fn after_ack(write: &Write<'_>) -> Option<Decision> {
     let removals = Vec::from_iter(write.removals());
     let brokers: BrokerSet = removals.iter().map(|(broker, _)| *broker).collect();
     let position = run.position_of(removals.last()?.1.id)?;
-    let kind = if removals.iter().all(|(_, event)| is_power_loss(&event.fact)) {
-        DecisionKind::Unflushed(brokers)
-    } else if removals.iter().all(|(_, event)| {
-        matches!(event.fact, Fact::CopyDeleted { .. }) && is_lost_disk(event, run)
-    }) {
-        DecisionKind::DisksLost(brokers)
-    } else {
-        return None;
+    let count =
+        |is_meant: &dyn Fn(&Event) -> bool| removals.iter().filter(|(_, it)| is_meant(it)).count();
+    let by_power = count(&|event| is_power_loss(&event.fact));
+    let by_disk =
+        count(&|event| matches!(event.fact, Fact::CopyDeleted { .. }) && is_lost_disk(event, run));
+    let kind = match (by_power, by_disk) {
+        _ if by_power + by_disk < removals.len() => return None,
+        (_, 0) => DecisionKind::Unflushed(brokers),
+        (0, _) => DecisionKind::DisksLost(brokers),
+        _ => DecisionKind::CopiesLost(brokers),
     };
     Some(Decision::about(write, position, kind))
 }

@@ -138,7 +138,13 @@ pub(super) fn of_change(
                 Measure::WithoutLeader => election::of_changed_election(better, worse, partition),
                 _ => None,
             })
-            .or_else(|| outage::of_changed_quorum(better, worse, measure, partition)),
+            .or_else(|| outage::of_changed_quorum(better, worse, measure, partition))
+            // A script can repair so soon that only the wait for a leader sets the outages apart.
+            .or_else(|| {
+                outage::of_change(better, worse, Measure::WithoutLeader, partition)
+                    .or_else(|| election::of_changed_election(better, worse, partition))
+                    .filter(|_| measure == Measure::WithoutWrites)
+            }),
         // Each run has a cause of its own, because the better one has made no decision instead.
         Subject::Slowdown | Subject::Block => None,
         // The writes wait for the leader or for their own batches, under any `acks`.
@@ -151,7 +157,7 @@ pub(super) fn of_change(
                 scope.from.saturating_sub(LEAD_MS)
             };
             let write = first_write(worse, Scope { from, ..scope })?;
-            let writes = [Write::named(better, &write.name)?, write];
+            let writes = [write.in_run(better)?, write];
             across_racks(&writes)
                 .or_else(|| Some([Decision::of_ack(&writes[0])?, Decision::of_ack(&writes[1])?]))
         }

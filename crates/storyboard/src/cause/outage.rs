@@ -17,6 +17,7 @@ use highwater_scenario::outcome::{is_data, user_partitions};
 
 use super::{Decision, DecisionKind, IsrSize, Question, differ, election, group, retry};
 use crate::alignment::Alignment;
+use crate::same_partition;
 use crate::write::{Write, is_append, is_rejection};
 
 pub(super) type Period = Range<Millis>;
@@ -103,7 +104,7 @@ pub(super) fn of_changed_quorum(
     } else {
         election::quorum(&state).filter(|quorum| matches!(quorum, DecisionKind::Majority { .. }))?
     };
-    Some([Decision::new(kept, partition, position), lost])
+    Some([Decision::new(kept, same_partition(worse, partition, better), position), lost])
 }
 
 /// The longest time between a record's ack and its commit.
@@ -152,7 +153,8 @@ pub(super) fn of_changed_write(
     measure: Measure,
 ) -> Option<[Decision; 2]> {
     failed_writes(worse, measure).take(EXAMINED_MAX).find_map(|failed| {
-        let acked = Write::named(better, &failed.name)
+        let acked = failed
+            .in_run(better)
             .filter(|write| matches!(write.batch.outcome, ProduceOutcome::Acked(_)))?;
         of_same_write(&acked, &failed)
     })
@@ -193,18 +195,20 @@ fn during(
 ) -> Option<[Decision; 2]> {
     let [better, worse] = runs;
     let mut obstacle = obstacle(worse, partition, period)?;
+    let (in_worse, partition) = (partition, same_partition(worse, partition, better));
     // Both runs can reject a write at first, and only one of them stay below the minimum.
     if let DecisionKind::Rejected(isr) = obstacle.kind
         && obstacle.is_also_in(worse, better)
     {
-        obstacle = Decision::new(DecisionKind::BelowMinimum(isr), partition, obstacle.position);
+        obstacle = Decision::new(DecisionKind::BelowMinimum(isr), in_worse, obstacle.position);
     }
     let position = better.position_at(middle(same));
     let state = better.state_at(position);
     let in_state = |kind| Decision::new(kind, partition, position);
     let accepted = || {
         // A run's own outage ends with an ack, shortly after that append.
-        let write = obstacle.record.as_ref().and_then(|name| Write::named(better, name));
+        let write =
+            obstacle.record.as_ref().and_then(|name| Write::named(worse, name)?.in_run(better));
         let append = write.as_ref().and_then(|write| {
             write.events(is_append).find(|append| same.start <= append.at + OUTAGE_MS)
         });
@@ -231,7 +235,10 @@ fn during(
             };
             // A write from before the ISR shrank says nothing about the period.
             let is_typical = |decision: &Decision| {
-                let same = decision.record.as_ref().and_then(|name| Write::named(worse, name));
+                let same = decision
+                    .record
+                    .as_ref()
+                    .and_then(|name| Write::named(better, name)?.in_run(worse));
                 let is_earlier = same.is_some_and(|write| {
                     write.events(is_append).any(|append| append.at < period.start)
                 });
@@ -245,7 +252,7 @@ fn during(
             if state.config().timings.session_timeout
                 < worse.last().config().timings.session_timeout =>
         {
-            obstacle = election::detection(worse, partition, broker, period.end)?;
+            obstacle = election::detection(worse, in_worse, broker, period.end)?;
             election::detection(better, partition, broker, same.start)?
         }
         // An election in the other run does not explain the wait for a session timeout.
@@ -261,7 +268,7 @@ fn during(
             kind @ DecisionKind::Majority { .. } => in_state(kind),
             // Both runs lack a controller, and only one of them needs it.
             _ if has_weaker_acks => {
-                obstacle = partition_obstacle(worse, partition, period)?;
+                obstacle = partition_obstacle(worse, in_worse, period)?;
                 in_state(DecisionKind::DidNotWait)
             }
             _ => return None,

@@ -48,7 +48,7 @@ pub(super) fn sent_by_application(run: &Timeline, record: Option<RecordId>) -> O
 
 pub(super) fn of_changed_duplicate(better: &Timeline, worse: &Timeline) -> Option<[Decision; 2]> {
     duplicates(worse).find_map(|twice| {
-        let once = Write::named(better, &twice.name).filter(|write| !write.is_duplicated())?;
+        let once = twice.in_run(better).filter(|write| !write.is_duplicated())?;
         let answer = if let Some(event) =
             once.events(|fact| matches!(fact, Fact::Recognized { .. })).next()
         {

@@ -57,7 +57,8 @@ pub(super) fn of_change(
     if measure == Measure::Aborted {
         return of_rejected_write(better, worse);
     }
-    let write = Write::named(better, harmful.record.as_ref()?)?;
+    let write =
+        Write::named(&worse.showing(Site::Source), harmful.record.as_ref()?)?.in_run(better)?;
     let reads_committed = match measure {
         Measure::OnlyInTarget => {
             better.pair()?.config().settings.isolation == Isolation::ReadCommitted
@@ -77,8 +78,7 @@ fn of_rejected_write(better: &Timeline, worse: &Timeline) -> Option<[Decision; 2
     ledger.batches().filter(|(_, batch)| ledger.is_aborted_by_timeout(batch)).find_map(
         |(_, batch)| {
             let aborted = Write::of_record(worse, batch.first)?;
-            let rejected = Write::named(better, &aborted.name)
-                .filter(|write| write.batch.appends.is_empty())?;
+            let rejected = aborted.in_run(better).filter(|write| write.batch.appends.is_empty())?;
             let [append, rejection] = outage::of_rejection(&aborted, &rejected)?;
             let timeout = Decision::about(&aborted, worse.len(), DecisionKind::TransactionTimedOut);
             Some([rejection, append.followed_by(Some(timeout))])

@@ -85,7 +85,7 @@ let last_known = run.events_before(until).rev().find_map(|earlier| match earlier
 pub(super) fn of_changed_divergence(better: &Timeline, worse: &Timeline) -> Option<[Decision; 2]> {
     let kept = of_divergence(worse)?;
     let follower = kept.kind.brokers().iter().next()?;
-    let write = Write::named(better, kept.record.as_ref()?)?;
+    let write = Write::named(worse, kept.record.as_ref()?)?.in_run(better)?;
     let (_, removal) = write.removals().find(|(broker, event)| {
         *broker == follower && matches!(event.fact, Fact::Removed { by: RemovedBy::Cut(_), .. })
     })?;

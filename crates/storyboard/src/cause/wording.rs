@@ -3,7 +3,7 @@
 use highwater_messages::{Locale, capacity, decisions as words, metadata};
 use highwater_protocol::produce::Acks;
 
-use super::{Cause, Decision, DecisionKind, Question};
+use super::{Cause, Decision, DecisionKind, Question, Unclean};
 use crate::label::short_duration;
 
 impl DecisionKind {
@@ -33,11 +33,22 @@ impl DecisionKind {
             Self::UncleanSettingIgnored => words::unclean_ignored(lang),
             Self::ElectedStale(_) => words::elected_stale(lang, brokers),
             Self::ElectedWithout(_) => words::elected_without(lang, brokers, writes),
+            Self::ElectedUncleanly(_, Unclean::Setting) => {
+                words::unclean_by_setting(lang, brokers, writes)
+            }
+            Self::ElectedUncleanly(_, Unclean::Operator) => {
+                words::unclean_by_operator(lang, brokers, writes)
+            }
+            Self::ElectedUncleanly(_, Unclean::LastLeader) => {
+                words::unclean_last_leader(lang, brokers, writes)
+            }
             Self::NotEligible { running } if running.is_empty() => words::no_replica(lang),
             Self::NotEligible { .. } | Self::NotElected(_) => words::not_eligible(lang, brokers),
             Self::FailureUnnoticed(_) => words::unnoticed(lang, brokers),
             Self::WroteToFormerLeader(_) => words::former_leader(lang, brokers),
             Self::DisksLost(_) => words::disks_lost(lang, writes, brokers),
+            Self::CopiesLost(_) => words::copies_lost(lang, writes, brokers),
+            Self::ElectedWithNewDisk(_) => words::elected_with_new_disk(lang, brokers),
             Self::Unflushed(_) => words::unflushed(lang, writes, brokers),
             Self::AlsoOn(_) => words::also_on(lang, writes, brokers),
             Self::Stored { replicas: 1 } => words::stored_once(lang),
@@ -132,12 +143,15 @@ impl Decision {
         match self.consequence.as_ref().map(|consequence| consequence.kind) {
             Some(DecisionKind::SentAgain) => words::then_sent_again(lang, decision),
             Some(DecisionKind::Unflushed(_)) => words::then_power_cut(lang, decision),
+            Some(DecisionKind::CopiesLost(_)) => words::then_copies_lost(lang, decision),
             Some(DecisionKind::DisksLost(_)) => words::then_disk_lost(lang, decision),
             Some(
                 DecisionKind::ElectedWithout(_)
                 | DecisionKind::ElectedAfterUncleanShutdown(_)
+                | DecisionKind::ElectedWithNewDisk(_)
                 | DecisionKind::ElectedAfterRemoval(_),
             ) => words::then_missing(lang, decision),
+            Some(DecisionKind::ElectedUncleanly(..)) => words::then_unclean(lang, decision),
             Some(DecisionKind::TransactionTimedOut) => words::then_timed_out(lang, decision),
             Some(DecisionKind::BufferFilled) => words::then_buffer_filled(lang, decision),
             Some(DecisionKind::AwaitedEachAck) => words::then_awaited_ack(lang, decision),

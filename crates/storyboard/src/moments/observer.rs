@@ -1,7 +1,5 @@
 //! Reads the statements of a moment from one run.
 
-use std::rc::Rc;
-
 use highwater_engine::ledger::ProduceOutcome;
 use highwater_engine::table::SmallMap;
 use highwater_engine::{Cluster, Event, Fact, Node, PartitionId};
@@ -11,14 +9,15 @@ use highwater_protocol::produce::Acks;
 use highwater_protocol::{BrokerId, BrokerSet};
 use highwater_scenario::Timeline;
 
-use super::choice::Period;
+use super::choice::{Period, reaction_of};
+use super::script::has_authored_moments;
 use super::{BrokerFault, Moment, MomentKind, RunMoment, Statement};
 use crate::cause::{Cause, Decision, DecisionKind, IsrSize, Question, leaderless};
-use crate::faults::is_intervention;
+use crate::faults::{is_intervention, user_actions};
 use crate::moments::hop;
 use crate::result::{RunResult, Side};
-use crate::runs::Which;
 use crate::write::{Write, is_ack, is_append, is_power_loss, is_rejection, is_retry};
+use crate::{Subject, Which};
 
 /// One run, with the partition and the record that the moments follow.
 pub(super) struct Observer<'a> {
@@ -52,7 +51,7 @@ impl<'a> Observer<'a> {
                 write.and_then(|write| self.response(write, &state, period)).or_else(record),
             ),
             MomentKind::Copies => Vec::from_iter(record()),
-            MomentKind::Fault(_) | MomentKind::Operation => {
+            MomentKind::Fault(_) | MomentKind::Operation | MomentKind::Repair => {
                 let mut statements = self.faults(period);
                 let is_shutdown = kind == MomentKind::Fault(Some(BrokerFault::Shutdown));
                 statements.extend(
@@ -88,11 +87,20 @@ impl<'a> Observer<'a> {
             .as_ref()
             .and_then(|write| write.offsets().next())
             .filter(|offset| Some(*offset) == next);
-        let moment = run_moment(position, statements, write);
-        RunMoment { offset: moment.offset.or(upcoming.map(|offset| offset.0)), ..moment }
+        let mut subject = Subject::new(self.partition, write);
+        subject.offset = subject.offset.or(upcoming.map(|offset| offset.0));
+        RunMoment { position, statements, subject }
     }
 
-    pub(super) fn at_result(&self, which: Which, side: &Side, names_record: bool) -> RunMoment {
+    /// Whether what a moment's title says happens in this run.
+    pub(super) fn has(&self, kind: MomentKind, period: &Period) -> bool {
+        !matches!(kind, MomentKind::Election | MomentKind::IsrShrink)
+            || self
+                .events(period)
+                .any(|event| reaction_of(&event.fact).is_some_and(|(_, it)| it == kind))
+    }
+
+    pub(super) fn at_result(&self, which: Which, side: &Side) -> RunMoment {
         let result = self.result;
         // Below two different outcomes, the runs' own decisions would read as the cause of the difference.
         let is_unexplained = matches!(result.cause, Cause::Unknown(_))
@@ -107,21 +115,18 @@ impl<'a> Observer<'a> {
                 result.before().and(result.main_measure(side))?,
             ))
         };
-        let statements = Vec::from_iter(decision.cloned().map(Statement::Decided).or_else(outcome));
-        match decision.and_then(|decision| decision.record.as_ref()).filter(|_| {
-            names_record || decision.is_some_and(|decision| decision.kind.question().needs_record())
-        }) {
-            Some(name) => {
-                run_moment(side.position, statements, Write::named(self.run, name).as_ref())
-            }
-            None => {
-                let (record, offset) = side
-                    .record
-                    .as_ref()
-                    .map(|record| (Rc::clone(&record.name), record.offset))
-                    .unzip();
-                RunMoment { position: side.position, statements, record, offset }
-            }
+        // Without a cause, an author's scenario ends on its last caption.
+        let caption = || {
+            let last = self.run.captions().enumerate().last().filter(|_| result.before().is_none());
+            let (index, _) =
+                last.filter(|(_, it)| it.position == side.position && !result.needs_cause())?;
+            has_authored_moments(self.run).then_some(Statement::Caption(index))
+        };
+        let statement = decision.cloned().map(Statement::Decided).or_else(outcome).or_else(caption);
+        RunMoment {
+            position: side.position,
+            statements: Vec::from_iter(statement),
+            subject: side.subject.clone(),
         }
     }
 
@@ -142,8 +147,13 @@ impl<'a> Observer<'a> {
         let moment = |(kind, at, statement)| Moment {
             kind,
             at,
+            only_in: None,
             before: None,
-            now: run_moment(self.run.position_at(at), vec![statement], Some(&write)),
+            now: RunMoment {
+                position: self.run.position_at(at),
+                statements: vec![statement],
+                subject: Subject::new(self.partition, Some(&write)),
+            },
         };
         Some(parts.map(moment).into())
     }
@@ -203,12 +213,57 @@ impl<'a> Observer<'a> {
             let brokers = failed.get_or_insert_with(fault, BrokerSet::default);
             *brokers = brokers.with(broker);
         }
-        if failed.is_empty() {
-            return Vec::from_iter(
-                isolation(&events).or_else(|| tell::headline(&events).map(of_event)),
-            );
+        // The sentence about a zone's or a combined node's brokers stands for its controllers too.
+        let config = self.run.last().config();
+        let is_beside_broker = |id: BrokerId| {
+            let mut brokers = failed.values().flat_map(|brokers| brokers.iter());
+            let zone = config.rack_of_controller(id);
+            brokers.any(|broker| {
+                config.is_combined || zone.is_some() && zone == config.rack_of_broker(broker)
+            })
+        };
+        let others = events.iter().filter(|event| match event.fact {
+            Fact::ControllerStopped { controller, .. } => !is_beside_broker(controller),
+            ref fact => matches!(fact, Fact::MemberStopped { .. }),
+        });
+        let has_controller =
+            events.iter().any(|it| matches!(it.fact, Fact::ControllerStopped { .. }));
+        let zone_of = |brokers: BrokerSet| {
+            let zone = config.rack_of_broker(brokers.iter().next()?)?;
+            let members = config
+                .brokers
+                .iter()
+                .copied()
+                .filter(|id| config.rack_of_broker(*id) == Some(zone));
+            (BrokerSet::from_iter(members) == brokers && (has_controller || brokers.len() > 1))
+                .then_some(zone)
+        };
+        let of_brokers = failed.iter().map(|(fault, brokers)| match zone_of(*brokers) {
+            Some(zone) if *fault == BrokerFault::PowerCut => {
+                Statement::ZoneLosesPower(zone, *brokers)
+            }
+            _ => Statement::Fails(*fault, *brokers),
+        });
+        let mut statements = Vec::from_iter(of_brokers.chain(others.copied().map(of_event)));
+        if statements.is_empty() {
+            statements.extend(isolation(&events).or_else(|| tell::headline(&events).map(of_event)));
         }
-        failed.iter().map(|(fault, brokers)| Statement::Fails(*fault, *brokers)).collect()
+        if statements.is_empty() {
+            statements.extend(self.repair(period));
+        }
+        statements
+    }
+
+    /// What the user has done in a period without a fault.
+    fn repair(&self, period: &Period) -> Option<Statement> {
+        let actions = user_actions(self.run).filter(|action| period.contains(&action.at));
+        let events = Vec::from_iter(actions.flat_map(|action| self.run.events_at(action.position)));
+        let started = events.iter().filter_map(|event| match event.fact {
+            Fact::Started { broker } => Some(broker),
+            _ => None,
+        });
+        let started = Some(BrokerSet::from_iter(started)).filter(|brokers| !brokers.is_empty());
+        started.map(Statement::Starts).or_else(|| tell::headline(&events).map(of_event))
     }
 
     /// Who has taken over in a period, or why nobody leads. Under the same leader, it is the size of the ISR.
@@ -234,14 +289,13 @@ impl<'a> Observer<'a> {
             (Some(DecisionKind::NotEligible { running }), _) => Statement::NotEligible { running },
             (_, None) => Statement::NoLeader,
             (Some(_), Some(leader)) => Statement::LeaderDown(leader),
+            // Without a controller, nobody replaces it.
+            (None, Some(leader)) if state.broker(leader).is_some_and(|it| !it.has_process()) => {
+                Statement::LeaderDown(leader)
+            }
             (None, Some(_)) => election.unwrap_or(Statement::InSync(isr)),
         }
     }
-}
-
-fn run_moment(position: usize, statements: Vec<Statement>, write: Option<&Write<'_>>) -> RunMoment {
-    let offset = write.and_then(|write| write.offsets().next()).map(|offset| offset.0);
-    RunMoment { position, statements, record: write.map(|write| Rc::clone(&write.name)), offset }
 }
 
 fn of_event(event: &Event) -> Statement {

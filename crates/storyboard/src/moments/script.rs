@@ -1,14 +1,14 @@
 //! The moments of a script: its author's captions, or else its notable events.
 
-use highwater_engine::{Category, EventId, Fact, Weight};
+use highwater_engine::{Category, EventId, Fact, PartitionId, Weight};
 use highwater_messages::tell;
 use highwater_scenario::Timeline;
 use highwater_scenario::failures::Failure;
 
 use super::{Moment, MomentKind, RunMoment, Statement};
-use crate::Which;
 use crate::alignment::Alignment;
-use crate::cause::Cause;
+use crate::cause::{Cause, Question};
+use crate::{Subject, Which};
 
 /// A script without captions has at most so many moments before its result.
 const EVENTS_MAX: usize = 12;
@@ -82,10 +82,11 @@ fn of_captions(before: Option<&Timeline>, now: &Timeline) -> Vec<Moment> {
         let captions =
             run.captions().enumerate().filter(|(_, caption)| caption.position == position);
         let statements = captions.map(|(index, _)| Statement::Caption(index)).collect();
-        RunMoment { position, statements, record: None, offset: None }
+        RunMoment { position, statements, subject: Subject::new(PartitionId(0), None) }
     };
     let mut moments = Vec::from_iter(now.captions().enumerate().map(|(index, own)| Moment {
         kind: MomentKind::Step,
+        only_in: None,
         at: now.time_at(own.position),
         before: before.and_then(|run| {
             Some(at(run, run.captions().nth(matching_caption(run, index, own.line)?)?.position))
@@ -99,14 +100,14 @@ fn of_captions(before: Option<&Timeline>, now: &Timeline) -> Vec<Moment> {
 /// The notable events around the decision of a cause.
 pub(crate) fn of_events(before: Option<&Timeline>, now: &Timeline, cause: &Cause) -> Vec<Moment> {
     let mut events = notable_events(now);
-    // An operation, such as a seek, is notable only if it decides the result.
+    // An operation, such as a seek, or a retry is notable only if it decides the result.
     if let Some(decision) = cause.decision(Which::Now)
         && let Err(index) =
             events.binary_search_by_key(&decision.position, |(position, _)| *position)
-        && let Some(event) = now
-            .events_at(decision.position)
-            .iter()
-            .find(|event| event.fact.category() == Category::Operation)
+        && let Some(event) = now.events_at(decision.position).iter().find(|event| {
+            event.fact.category() == Category::Operation
+                || decision.kind.question() == Question::Retry
+        })
     {
         events.insert(index, (decision.position, event.id));
     }
@@ -126,6 +127,7 @@ pub(crate) fn of_events(before: Option<&Timeline>, now: &Timeline, cause: &Cause
         });
         Moment {
             kind: MomentKind::Step,
+            only_in: None,
             at,
             before,
             now: run_moment(position, Statement::Event(event, None)),
@@ -135,5 +137,5 @@ pub(crate) fn of_events(before: Option<&Timeline>, now: &Timeline, cause: &Cause
 }
 
 fn run_moment(position: usize, statement: Statement) -> RunMoment {
-    RunMoment { position, statements: vec![statement], record: None, offset: None }
+    RunMoment { position, statements: vec![statement], subject: Subject::new(PartitionId(0), None) }
 }

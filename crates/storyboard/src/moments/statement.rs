@@ -5,6 +5,7 @@ use highwater_assessment::narration;
 use highwater_engine::EventId;
 use highwater_engine::event::ElectedFrom;
 use highwater_messages::{Lang, Locale, moments as words};
+use highwater_protocol::control::RackId;
 use highwater_protocol::{BrokerId, BrokerSet};
 use highwater_scenario::Timeline;
 
@@ -39,6 +40,9 @@ pub enum Statement {
     /// The leader lacks the record, which the producer counts as written.
     MissingFromLeader,
     Fails(BrokerFault, BrokerSet),
+    /// A zone loses power, with these brokers.
+    ZoneLosesPower(RackId, BrokerSet),
+    Starts(BrokerSet),
     CutOff {
         broker: BrokerId,
         from: BrokerSet,
@@ -109,6 +113,14 @@ impl Marks {
 }
 
 impl Statement {
+    /// The brokers that are marked, and those that the sentence only lists.
+    pub(super) fn named_brokers(&self) -> BrokerSet {
+        match *self {
+            Self::CutOff { broker, from, .. } => from.with(broker),
+            _ => self.brokers(),
+        }
+    }
+
     fn brokers(&self) -> BrokerSet {
         match *self {
             Self::Appends(broker)
@@ -118,6 +130,8 @@ impl Statement {
             | Self::CutOff { broker, .. } => BrokerSet::of(broker),
             Self::Fetches(brokers)
             | Self::Fails(_, brokers)
+            | Self::Starts(brokers)
+            | Self::ZoneLosesPower(_, brokers)
             | Self::NotEligible { running: brokers } => brokers,
             Self::Decided(ref decision) => decision.kind.brokers(),
             _ => BrokerSet::default(),
@@ -161,6 +175,13 @@ impl Statement {
                 (BrokerFault::DiskLoss, 1) => words::loses_disk(lang, brokers),
                 (BrokerFault::DiskLoss, _) => words::lose_disks(lang, brokers),
             }),
+            Self::ZoneLosesPower(zone, _) => {
+                words::zone_loses_power(lang, run.last().config().rack_name(zone), brokers)
+            }
+            Self::Starts(started) if started.len() == 1 => {
+                capitalized(&words::starts(lang, brokers))
+            }
+            Self::Starts(_) => capitalized(&words::start(lang, brokers)),
             Self::CutOff { from, includes_controller: true, .. } => {
                 capitalized(&words::isolated(lang, brokers, locale.broker_names(from)))
             }
@@ -191,12 +212,7 @@ impl Statement {
             Self::InSync(isr) if isr.is_below_minimum() => words::below_minimum(lang),
             Self::InSync(_) => words::in_sync(lang),
             Self::Decided(ref decision) => {
-                let own = if decision.kind.question().needs_record() {
-                    decision.record.as_deref()
-                } else {
-                    name
-                };
-                decision.sentence(own, locale)
+                decision.sentence(name.filter(|_| name == decision.record.as_deref()), locale)
             }
             Self::Caption(index) => run
                 .captions()

@@ -1,12 +1,10 @@
 //! Chooses the moment at which playback holds: a loss if there is one, or else an outage, or else an acknowledgement.
 
 use std::ops::Range;
-use std::rc::Rc;
 
 use highwater_assessment::assessment::{LONG_OUTAGE_MS, Measure, OUTAGE_MS, outage_periods};
 use highwater_assessment::comparison::Comparison;
 use highwater_engine::Fact;
-use highwater_engine::obstacle::Obstacle;
 use highwater_engine::table::SmallSet;
 use highwater_messages::capacity::LONG_MS;
 use highwater_protocol::lag::Millis;
@@ -19,6 +17,7 @@ use super::record::{MarkedRecord, first_lost};
 use super::{LEAD_MS, Side};
 use crate::Which;
 use crate::cause::{Cause, DecisionKind, IsrSize, metadata};
+use crate::write::Write;
 
 /// Long enough for the records that have waited to be replicated.
 const SETTLE_MS: Millis = 400;
@@ -38,7 +37,7 @@ pub(super) fn decisive<const N: usize>(
     let lost_more_before =
         comparison.difference(Measure::Lost).is_some_and(|loss| !loss.is_worse_now);
     let (worse, better) = if lost_more_before { (0, N - 1) } else { (N - 1, 0) };
-    let name = first_lost(runs[worse].last(), runs[better].last());
+    let write = first_lost(runs[worse], runs[better]);
     let time = start.map(|start| {
         let only_outages_differ = !comparison.differs_in(Measure::Lost)
             && [Measure::WithoutWrites, Measure::WithoutReads]
@@ -57,7 +56,7 @@ pub(super) fn decisive<const N: usize>(
         {
             before_repair(period)
         } else if lost > 0 {
-            of_loss(&runs, runs[worse], lost, name.as_deref())
+            of_loss(&runs, runs[worse], lost, write.as_ref().map(|write| &*write.name))
         } else if let Some(period) =
             without_reads.and_then(|run| read_outages(run).into_iter().max_by_key(length))
         {
@@ -72,13 +71,13 @@ pub(super) fn decisive<const N: usize>(
         }
     });
     for (side, run) in sides.iter_mut().zip(runs) {
-        side.hold_at(run, time.map_or(run.len(), |time| run.position_at(time)), name.as_deref());
+        side.hold_at(run, time.map_or(run.len(), |time| run.position_at(time)), write.as_ref());
     }
     sides
 }
 
 impl Side {
-    fn hold_at(&mut self, run: &Timeline, position: usize, record: Option<&str>) {
+    fn hold_at(&mut self, run: &Timeline, position: usize, write: Option<&Write<'_>>) {
         let state = run.state_at(position);
         self.position = position;
         self.stopped =
@@ -86,7 +85,7 @@ impl Side {
         self.record = if self.assessment.outcome.has_failed_over() {
             failover::first_missing(run)
         } else {
-            record.and_then(|name| MarkedRecord::shown(run, position, name))
+            write.and_then(|write| MarkedRecord::shown(run, position, &write.in_run(run)?.name))
         };
     }
 }
@@ -123,12 +122,12 @@ fn hold_for_quorum(sides: &mut [(Which, &Timeline, &mut Side)], cause: &Cause) {
 
 /// The last time at which a picture shows both a lost record and the small ISR that its cause names, with that record.
 /// `None` if the ISR is still that small where the result holds.
-fn before_isr_recovers(
+fn before_isr_recovers<'a>(
     cause: &Cause,
     which: Which,
-    run: &Timeline,
+    run: &'a Timeline,
     side: &Side,
-) -> Option<(Millis, Rc<str>)> {
+) -> Option<(Millis, Write<'a>)> {
     let record = side.record.as_ref().filter(|record| record.is_lost && run.is_live())?;
     let decision = cause.decision(which).filter(|decision| {
         matches!(
@@ -155,7 +154,7 @@ fn before_isr_recovers(
         RunOutcome::of_records(&run.state_at(position)).lost == side.assessment.outcome.lost;
     MarkedRecord::shown(run, position, &record.name)
         .filter(|_| has_all_losses)
-        .map(|record| (time, record.name))
+        .and_then(|record| Some((time, Write::named(run, &record.name)?)))
 }
 
 /// Moves the result to the decision of a group, which can come long after the brokers have recovered.
@@ -239,25 +238,6 @@ fn longest_difference(a: &Timeline, b: &Timeline) -> Option<Range<Millis>> {
     let (_, longest) =
         overlaps.max_by_key(|(is_about_writes, it)| (*is_about_writes, length(it)))?;
     Some(longest).filter(|period| length(period) >= OUTAGE_MS)
-}
-
-/// Whether the longest outage ends because a broker is started again.
-pub(super) fn waits_for_restart(run: &Timeline) -> bool {
-    let Some(outage) = outages(run).into_iter().max_by_key(length) else { return false };
-    let repair = outage.end.saturating_sub(REPAIR_MS).max(outage.start + 1)..outage.end;
-    // A leader that is down and not yet fenced is replaced whether it returns or not.
-    let is_stuck = |time| {
-        let state = run.state_at(run.position_at(time));
-        let mut obstacles =
-            state.traffic().running().filter_map(|it| state.obstacle(it.partition, it.acks));
-        obstacles.any(|it| matches!(it, Obstacle::NoLeader | Obstacle::TooFewInSync { .. }))
-    };
-    // If several have returned, the writes may have needed more than one.
-    let mut starts = run.events().filter(|it| {
-        matches!(it.fact, Fact::Started { .. }) && outage.start < it.at && it.at < outage.end
-    });
-    starts.next().is_some_and(|it| repair.contains(&it.at) && is_stuck(it.at))
-        && starts.next().is_none()
 }
 
 fn outages(run: &Timeline) -> Vec<Range<Millis>> {

@@ -1,23 +1,22 @@
 //! The record that a result names, and whether a picture shows it.
 
-use std::collections::BTreeSet;
 use std::rc::Rc;
 
+use highwater_assessment::assessment::Measure;
 use highwater_diagram::model::Fate;
 use highwater_diagram::{SceneSnapshot, find_record};
 use highwater_engine::fact::ElectedFrom;
-use highwater_engine::ledger::BatchId;
-use highwater_engine::{Cluster, Fact, PartitionId};
-use highwater_protocol::sorting::InsertAll;
+use highwater_engine::{Fact, PartitionId};
+use highwater_protocol::RecordId;
 use highwater_scenario::Timeline;
 use highwater_scenario::outcome::is_data;
 
-use crate::write::{label, records};
+use crate::write::{Write, lost_only_in, lost_records};
 
 /// A record in the picture of one run.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct MarkedRecord {
-    /// Its name, which is the same in every run of a script.
+    /// Its name in this run.
     pub name: Rc<str>,
     /// Its partition.
     pub partition: PartitionId,
@@ -29,7 +28,7 @@ pub struct MarkedRecord {
 
 impl MarkedRecord {
     /// The acknowledged record with this name, if the scene at a position shows it as it is at the end: lost or kept.
-    pub(super) fn shown(run: &Timeline, position: usize, name: &str) -> Option<MarkedRecord> {
+    pub(crate) fn shown(run: &Timeline, position: usize, name: &str) -> Option<MarkedRecord> {
         let end = run.last();
         let (id, index) = end.ledger().batch_of(find_record(end, name)?)?;
         let batch = Some(end.ledger().batch(id)).filter(|batch| is_data(end, batch))?;
@@ -55,19 +54,16 @@ impl MarkedRecord {
     }
 }
 
-/// The first record that a log has lost in one state, preferring one that is not lost in another.
-pub(super) fn first_lost(state: &Cluster, other: &Cluster) -> Option<String> {
-    let shared: BTreeSet<String> = lost(other).insert_all();
-    lost(state).min_by_key(|name| shared.contains(name))
-}
-
-fn lost(state: &Cluster) -> impl Iterator<Item = String> {
-    acknowledged(state).filter(|(id, index)| state.is_lost(*id, *index)).map(|it| label(state, it))
-}
-
-/// The records that were appended and acknowledged, each as its batch and its index in that.
-fn acknowledged(state: &Cluster) -> impl Iterator<Item = (BatchId, u32)> {
-    records(state).filter(|(id, _)| state.ledger().batch(*id).acked_append.is_some())
+/// The first record that a log has lost in a run, preferring one that another run does not lose.
+pub(super) fn first_lost<'a>(run: &'a Timeline, other: &Timeline) -> Option<Write<'a>> {
+    let ledger = run.last().ledger();
+    let was_appended = |record: &RecordId| {
+        ledger.batch_of(*record).is_some_and(|(id, _)| ledger.batch(id).acked_append.is_some())
+    };
+    let first = lost_records(run.last(), Measure::Lost).find(was_appended)?;
+    let only_here = (!std::ptr::eq(run, other))
+        .then(|| lost_only_in(run, other, Measure::Lost).find(was_appended));
+    Write::of_record(run, only_here.flatten().unwrap_or(first))
 }
 
 /// Whether the last known leader is elected with an empty log, although unclean election is off and another replica has records.

@@ -36,6 +36,10 @@ impl RunResult {
         if self.start.is_some() || harms_records {
             return;
         }
+        if self.is_authored && self.before.is_none() && !self.needs_cause() {
+            self.now.position = now.captions().last().map_or(now.len(), |caption| caption.position);
+            return;
+        }
         let is_temporary =
             |measure: Option<Measure>| measure.is_none_or(|measure| TEMPORARY.contains(&measure));
         if let Cause::Single(decision) = &self.cause {

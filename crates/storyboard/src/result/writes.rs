@@ -1,7 +1,7 @@
 //! What the result of a single run says about its writes.
 
 use highwater_assessment::assessment::{
-    Harm, Measure, OUTAGE_MS, ResultLine, Severity, WaitsFor, short_duration,
+    Ending, Harm, Measure, OUTAGE_MS, ResultLine, Severity, WaitsFor, short_duration,
 };
 use highwater_assessment::outcome::ack_latency;
 use highwater_messages::metadata;
@@ -18,7 +18,10 @@ pub enum WritesResult {
     /// They never stopped, and an ack took so long.
     Slowed(Millis),
     Waited(Millis),
-    WaitedForRestart(Millis),
+    /// They stopped until the script made a repair.
+    WaitedForRepair(Millis),
+    /// None was under way while the topic could not take one.
+    NotAttempted,
     /// They queued up, so that some waited this long, which is longer than the outages.
     WaitsGrew(Millis),
     /// They stopped, and with `acks=0` their results are unknown.
@@ -42,6 +45,8 @@ impl Side {
             WritesResult::NotSimulated
         } else if run.never_writes() {
             WritesResult::NeverWork
+        } else if run.is_producer_idle && (time >= OUTAGE_MS || run.writes.waits_for.is_some()) {
+            WritesResult::NotAttempted
         } else if let Some(waits_for) = run.writes.waits_for {
             WritesResult::StillStopped(waits_for)
         } else if let Some(wait) = self.failover_wait.filter(|wait| wait.abs_diff(time) < OUTAGE_MS)
@@ -57,8 +62,8 @@ impl Side {
             WritesResult::Paused(time)
         } else if let Some(wait) = run.slow_ack() {
             WritesResult::WaitsGrew(wait)
-        } else if self.waits_for_restart && run.writes.count == 1 {
-            WritesResult::WaitedForRestart(time)
+        } else if run.writes.ending.repair().is_some() {
+            WritesResult::WaitedForRepair(time)
         } else {
             WritesResult::Waited(time)
         }
@@ -80,7 +85,7 @@ impl Side {
     pub(super) fn writes_line(&self, lang: Lang) -> ResultLine {
         let (run, time) = (&self.assessment, |ms| short_duration(lang, ms));
         let extent = run.writes.extent(&time(run.outcome.without_writes), lang);
-        let needs_extent = run.writes.count > 1 || run.writes.ends_with_quorum;
+        let needs_extent = run.writes.count > 1 || run.writes.ending.repair().is_some();
         let text = match self.writes_result() {
             WritesResult::NotSimulated => metadata::not_simulated(lang),
             WritesResult::WentOn => words::went_on(lang),
@@ -88,9 +93,11 @@ impl Side {
                 run.describe(Measure::AckTime, lang)
             }
             WritesResult::Slowed(ms) => words::slowed(lang, ack_latency(lang, ms)),
-            WritesResult::Waited(_) if needs_extent => assessment::they_wait(lang, extent),
-            WritesResult::Waited(ms) => words::waited(lang, time(ms)),
-            WritesResult::WaitedForRestart(ms) => words::waited_for_restart(lang, time(ms)),
+            WritesResult::NotAttempted => assessment::unavailable(lang, extent),
+            WritesResult::Waited(ms) if !needs_extent => match run.writes.ending {
+                Ending::ByItself => words::waited_for_recovery(lang, time(ms)),
+                _ => words::waited(lang, time(ms)),
+            },
             WritesResult::WaitsGrew(ms) => assessment::waits_grow(lang, time(ms)),
             WritesResult::Paused(ms) if !needs_extent => words::paused(lang, time(ms)),
             WritesResult::UntilFailover(..OUTAGE_MS) => mirror::until_failover(lang),
@@ -98,9 +105,11 @@ impl Side {
             WritesResult::StillStopped(WaitsFor::LowerWriteRate) => capacity::pile_up(lang),
             WritesResult::StillStopped(WaitsFor::FasterLeader) => capacity::pile_up_at_leader(lang),
             WritesResult::Stopped(0) => String::new(),
-            WritesResult::Paused(_) | WritesResult::Stopped(_) | WritesResult::StillStopped(_) => {
-                assessment::they_stop(lang, extent)
-            }
+            WritesResult::Waited(_)
+            | WritesResult::WaitedForRepair(_)
+            | WritesResult::Paused(_)
+            | WritesResult::Stopped(_)
+            | WritesResult::StillStopped(_) => assessment::they_stop(lang, extent),
             WritesResult::NeverWork => words::never_work(lang),
         };
         let text = if run.outcome.without_writes >= OUTAGE_MS {
@@ -120,6 +129,8 @@ impl Side {
         } else {
             Severity::Good
         };
-        ResultLine::new(severity, words::writes(lang), assessment::join(lang, clauses))
+        let is_attempted = self.writes_result() != WritesResult::NotAttempted;
+        let lead = if is_attempted { words::writes(lang) } else { words::availability(lang) };
+        ResultLine::new(severity, lead, assessment::join(lang, clauses))
     }
 }

@@ -53,7 +53,7 @@ impl Storyboard {
             return Some(metadata::sequence(run, lang));
         }
         let own = decision.and_then(|decision| decision.record.as_ref());
-        let write = Write::named(run, own.unwrap_or(moments.record.as_ref()?))?;
+        let write = Write::named(run, own.or(moments.records[which as usize].as_ref())?)?;
         Some(sequence(&write, question, run.time_at(result.side(which)?.position), lang))
     }
 }

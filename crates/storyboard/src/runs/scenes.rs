@@ -130,8 +130,8 @@ impl Storyboard {
         } else {
             run.state_at(view.position)
         };
-        let scene = view.scene(run, &state, own.offset);
-        Some(match &own.record {
+        let scene = view.scene(run, &state, own.subject.offset);
+        Some(match &own.subject.record {
             Some(name) => scene.with_write(&state, name),
             None => scene,
         })

@@ -1,5 +1,6 @@
 //! A storyboard without pictures, for the terminal and for JSON.
 
+use highwater_assessment::comparison::Length;
 use highwater_messages::{Lang, Locale};
 
 use super::Storyboard;
@@ -20,9 +21,12 @@ impl Storyboard {
     /// The gain and the cost of two runs, or the summary of one.
     #[must_use]
     pub fn result_sentence(&self, lang: Lang) -> String {
-        match self.change() {
-            Some(change) => change.comparison.sentences(lang),
-            None => self.assessment().summary(lang) + ".",
+        match (self.change(), self.result().filter(|result| result.before().is_some())) {
+            (_, Some(result)) => {
+                result.lines_of_length(Length::Full, lang).map(|line| line.sentence()).join(" ")
+            }
+            (Some(change), None) => change.comparison.sentences(lang),
+            (None, None) => self.assessment().summary(lang) + ".",
         }
     }
 

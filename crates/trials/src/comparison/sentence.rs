@@ -1,11 +1,12 @@
 //! What settings survive, gain and cost over all failures.
 
-use highwater_assessment::assessment::{Details, Measure};
+use highwater_assessment::assessment::{Assessment, Details, Measure};
 use highwater_assessment::changed::long_differences;
 use highwater_assessment::comparison::Comparison;
 use highwater_messages::metadata;
 use highwater_messages::{Lang, assessment, capacity, result, step, tradeoffs as words};
 use highwater_scenario::failures::FailureClass;
+use highwater_scenario::outcome::ByteOutcome;
 
 use super::{FailureResults, Row};
 
@@ -22,13 +23,7 @@ impl FailureResults<'_> {
         if self.healthy.cell.outcome.acknowledged == 0 {
             return result::rejects_all(lang);
         }
-        let healthy = &self.healthy.cell;
-        if healthy
-            .outcome
-            .bytes
-            .is_some_and(|it| it.ends_with_fewer_copies || healthy.writes.waits_for.is_some())
-            || healthy.number(Measure::WriteRateDrop) > 0
-        {
+        if is_overloaded(&self.healthy.cell) {
             return capacity::overloaded(lang);
         }
         let [(everyday, of_everyday), (disasters, of_disasters)] =
@@ -76,11 +71,7 @@ impl FailureResults<'_> {
         if self.own.plays_like(self.reference) {
             return Vec::new();
         }
-        if !self.own.has_workload_of(self.reference) {
-            return vec![words::other_workload(lang)];
-        }
-        let [before, now] = [self.reference, self.own].map(super::Column::played);
-        let settings = long_differences((before.0, &before.1), (now.0, &now.1), lang);
+        let settings = long_differences(&self.reference.setup(), &self.own.setup(), lang);
         let (healthy, rows) =
             (self.healthy.comparison(), Vec::from_iter(self.rows.iter().map(Row::comparison)));
         let [gains, costs] = [Comparison::gains, Comparison::drawbacks]
@@ -123,6 +114,13 @@ impl FailureResults<'_> {
         ];
         sentences.into_iter().flatten().collect::<Vec<_>>().join(" ")
     }
+}
+
+/// Whether a healthy cluster can't keep up with its load.
+pub(crate) fn is_overloaded(healthy: &Assessment) -> bool {
+    let is_behind =
+        |bytes: ByteOutcome| bytes.ends_with_fewer_copies || healthy.writes.waits_for.is_some();
+    healthy.outcome.bytes.is_some_and(is_behind) || healthy.number(Measure::WriteRateDrop) > 0
 }
 
 /// The gains or the costs: each with the number of its failures, and then those of a healthy cluster.
@@ -191,6 +189,8 @@ impl RowDifference {
             RowDifference::More(Measure::WithoutWrites) => words::longer_writes(lang, failures),
             RowDifference::Less(Measure::WithoutReads) => words::shorter_reads(lang, failures),
             RowDifference::More(Measure::WithoutReads) => words::longer_reads(lang, failures),
+            RowDifference::Less(Measure::WithoutLeader) => words::leader_sooner(lang, failures),
+            RowDifference::More(Measure::WithoutLeader) => words::leader_later(lang, failures),
             RowDifference::Less(Measure::AckTime) => words::faster_acks(lang, failures),
             RowDifference::More(Measure::AckTime) => words::slower_acks(lang, failures),
             RowDifference::Less(measure) => {
@@ -204,7 +204,7 @@ impl RowDifference {
 }
 
 /// `2 failures`; `None` for none.
-fn failures(count: usize, lang: Lang) -> Option<String> {
+pub(crate) fn failures(count: usize, lang: Lang) -> Option<String> {
     match count {
         0 => None,
         1 => Some(words::one_failure(lang)),

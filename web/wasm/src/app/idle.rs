@@ -5,13 +5,17 @@ use yew::Context;
 
 use super::{App, RootMessage};
 
-/// A drag has shorter pauses than this. The same time lies between two positions, so that input is handled in between.
+/// A drag has shorter pauses than this.
 const IDLE_MS: u32 = 200;
 
 impl App {
     pub(super) fn wait_for_idle_time(&mut self, ctx: &Context<App>) {
+        self.wait(ctx, IDLE_MS);
+    }
+
+    fn wait(&mut self, ctx: &Context<App>, ms: u32) {
         let link = ctx.link().clone();
-        self.idle = Some(Timeout::new(IDLE_MS, move || link.send_message(RootMessage::Idle)));
+        self.idle = Some(Timeout::new(ms, move || link.send_message(RootMessage::Idle)));
     }
 
     pub(super) fn use_idle_time(&mut self, ctx: &Context<App>) {
@@ -23,7 +27,9 @@ impl App {
         if store.is_idle() {
             store.prepare_neighbour();
         }
+        // The browser handles input between two parts of a position.
+        let goes_on = store.is_idle() && store.is_preparing_neighbour();
         drop(store);
-        self.wait_for_idle_time(ctx);
+        self.wait(ctx, if goes_on { 0 } else { IDLE_MS });
     }
 }

@@ -38,7 +38,7 @@ pub(super) fn open(store: &Store, on: &Callback<Intent>) {
         title: store.title(),
         text: store.derived().history.as_deref(),
         settings: store.timeline().settings().write(),
-        before: store.link().before.filter(|_| !store.compares_clusters()).map(|it| it.write()),
+        before: store.link().before.map(|it| it.write()),
         position: store.position(),
         sequence: store.cause_as_mermaid(),
         fragment: store.link().write_whole(),

@@ -33,7 +33,8 @@ impl CellButton {
             let figures = cell.figures(ui.lang);
             figures.map(|(name, value)| format!("{name}: {value}")).collect::<Vec<_>>().join("\n")
         });
-        let spoken = [std::slice::from_ref(&headline), &details].concat().join(", ");
+        let spoken =
+            [std::slice::from_ref(&headline), &details].concat().join(", ").replace(".,", ".");
         html! {
             <button type="button" {class} {title} aria-current={self.is_current.to_string()} data-testid={self.id}
                 aria-label={format!("{}: {spoken}", self.name)} onclick={self.intent.map(|it| ui.send(it))}>

@@ -13,9 +13,8 @@ pub(crate) fn Compare(ui: &Ui) -> Html {
     let (store, lang) = (ui.store(), ui.lang);
     let choices = store.alternatives().into_iter().map(|(name, settings)| {
         let is_shown = store
-            .before_settings()
-            .filter(|_| !store.compares_clusters())
-            .is_some_and(|before| store.scenario().plays_alike(&before, &settings));
+            .before_setup()
+            .is_some_and(|it| it.plays_like(&store.choices().setup().with(settings)));
         ui.toggle("compare-with", &name, is_shown, Intent::CompareWith(settings))
     });
     let upgrade = store.before_run().and_then(|before| {

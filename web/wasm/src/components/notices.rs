@@ -70,7 +70,7 @@ pub(crate) fn Notices(ui: &Ui) -> Html {
     let clearer = result.as_ref().filter(|_| store.result().is_none()).and_then(|_| store.clearer_failure()).map(|failure| {
         let title = &failure.title(lang);
         html! {
-            <>{ " " }{ tradeoffs::see_difference(lang) }{ " " }{ ui.button("clearer", title, Intent::ClearerFailure(failure.name)) }</>
+            <>{ " " }{ tradeoffs::see_difference(lang) }{ " " }{ ui.button("clearer", title, Intent::ClearerFailure(failure.id.clone())) }</>
         }
     });
     html! {

@@ -84,9 +84,11 @@ pub(crate) fn NextStep(ui: &Ui) -> Html {
         Some(Offer::Step(step)) => {
             ("next", step.question(store.derived().failure, lang), Intent::TakeStep(step))
         }
-        Some(Offer::Failure(it)) => {
-            ("clearer", words::try_failure(lang, it.title(lang)), Intent::ClearerFailure(it.name))
-        }
+        Some(Offer::Failure(it)) => (
+            "clearer",
+            words::try_failure(lang, it.title(lang)),
+            Intent::ClearerFailure(it.id.clone()),
+        ),
         Some(Offer::SyncedOffsets) => (
             "what-if-synced",
             highwater_messages::mirror::what_if_synced(lang),

@@ -17,7 +17,8 @@ pub(super) fn editor_href(store: &Store) -> String {
     let settings = encode_uri_component(&store.overrides().write());
     let text = encode_uri_component(text(store));
     let before = store
-        .before_settings()
+        .link()
+        .before
         .map(|before| format!("&before={}", encode_uri_component(&before.write())))
         .unwrap_or_default();
     format!("write.html?lang={}#settings={settings}{before}&text={text}", store.lang.tag())

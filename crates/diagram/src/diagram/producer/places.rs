@@ -40,7 +40,8 @@ pub(super) fn of<'a>(
     if !diagram.is_compact && (diagram.offsets.is_some() || !diagram.subject.has_traffic) {
         let log_end = window.after(diagram.scene.log_end(column.partition));
         let is_true = |(write, index): &Claim<'_>| {
-            let own = write.offset.filter(|_| !is_replaced(diagram, write));
+            let has_offset = !is_replaced(diagram, write) || is_named_loss(diagram, write);
+            let own = write.offset.filter(|_| has_offset);
             edges.get(*index).is_some_and(|x| {
                 log_end <= *x || own.and_then(|offset| window.cell_x(offset)) == Some(*x)
             })
@@ -63,6 +64,11 @@ pub(super) fn is_replaced(diagram: &Diagram<'_>, write: &WriteView) -> bool {
     cells.any(|cell| Some(cell.offset) == write.offset && cell.name != write.name)
 }
 
+/// A lost record that the sentence names stands above its offset, in place of the one that has that offset now.
+fn is_named_loss(diagram: &Diagram<'_>, write: &WriteView) -> bool {
+    !diagram.is_compact && write.is_lost && diagram.marks(write)
+}
+
 /// The records for the first `count` columns, in the order of writing.
 fn choose<'a>(
     diagram: &Diagram<'_>,
@@ -71,13 +77,17 @@ fn choose<'a>(
     edges: &[i32],
     count: usize,
 ) -> Vec<Claim<'a>> {
-    let records = || writes.records.iter().filter(|write| write.partition == column.partition);
+    let is_named_loss = |write: &WriteView| is_named_loss(diagram, write);
+    let in_partition = || writes.records.iter().filter(|write| write.partition == column.partition);
+    let taken = in_partition().find(|write| is_named_loss(write)).and_then(|write| write.offset);
+    let records =
+        || in_partition().filter(|it| taken.is_none() || it.offset != taken || is_named_loss(it));
     let own_column =
         |write: &WriteView| edges.binary_search(&column.window.cell_x(write.offset?)?).ok();
     let log_end = diagram.scene.log_end(column.partition);
     let order = |write: &WriteView| {
-        let has_no_column =
-            write.state.has_failed() && write.offset.is_none() || is_replaced(diagram, write);
+        let has_no_column = write.state.has_failed() && write.offset.is_none()
+            || is_replaced(diagram, write) && !is_named_loss(write);
         let offset = write.offset.filter(|_| !has_no_column).unwrap_or(u32::MAX);
         if diagram.is_compact { (false, 0, write.id) } else { (has_no_column, offset, write.id) }
     };

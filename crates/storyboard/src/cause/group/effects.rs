@@ -1,7 +1,6 @@
 //! Why a group skipped a record, processed it twice, or processed it out of order.
 
 use highwater_assessment::assessment::Measure;
-use highwater_diagram::find_record;
 use highwater_engine::application::Safeguard;
 use highwater_engine::command::Stop;
 use highwater_engine::consumer::LogEdge;
@@ -18,7 +17,7 @@ use super::GroupDecision;
 use super::parts::{repeated_part, skipped_part};
 use super::reading::Reading;
 use crate::cause::{Decision, DecisionKind, retry};
-use crate::write::record_name;
+use crate::correspondence::Correspondence;
 
 pub(in crate::cause) fn of_run(run: &Timeline, measure: Measure) -> Option<Decision> {
     let all = affected(run, measure);
@@ -44,9 +43,9 @@ pub(in crate::cause) fn of_change(
     worse: &Timeline,
     measure: Measure,
 ) -> Option<[Decision; 2]> {
-    let shared = affected(better, measure);
+    let (shared, correspondence) = (affected(better, measure), Correspondence::new(worse, better));
     let (group, record) = affected(worse, measure).into_iter().find(|(group, record)| {
-        let same = find_record(better.last(), &record_name(worse.last(), *record));
+        let same = correspondence.of(*record);
         !shared.iter().any(|(other, id)| Some(*id) == same && other.name() == group.name())
     })?;
     let harmed = Reading::of_record(worse, group, record)?;

@@ -33,10 +33,7 @@ impl<'a> Reading<'a> {
 
     /// The same record and group in another run.
     pub(super) fn in_run(&self, run: &'a Timeline) -> Option<Reading<'a>> {
-        Reading::new(
-            Write::named(run, &self.write.name)?,
-            run.last().group_named(self.group.name())?,
-        )
+        Reading::new(self.write.in_run(run)?, run.last().group_named(self.group.name())?)
     }
 
     /// The events of the group's consumers, each with its consumer, without those of other partitions.

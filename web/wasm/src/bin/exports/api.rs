@@ -6,10 +6,10 @@ use highwater_figure::{Division, Figure, Film, Layout, Palette, STYLE};
 use highwater_messages::Lang;
 use highwater_protocol::sorting::SharedSort;
 use highwater_report::{self as report, applicable_failures};
-use highwater_scenario::Settings;
 use highwater_scenario::model::Scenario;
 use highwater_scenario::settings::{READER_BROKERS_MAX, Setting};
 use highwater_scenario::{ScenarioError, Text, Timeline, encoding, failures};
+use highwater_scenario::{Settings, WrittenSetup};
 use highwater_trials::stress::{Incidents, Mix};
 use serde::{Deserialize, Serialize};
 use wasm_bindgen::prelude::{JsError, JsValue, wasm_bindgen};
@@ -113,6 +113,10 @@ fn overrides(settings: &str) -> Result<Settings, JsError> {
         let expected = format!("settings such as `gen=elr&rf=3&min=2&unclean=off&acks=all`, each once, with counts from 1 to {max}");
         invalid("setting", part.unwrap_or(settings), &expected)
     })
+}
+
+fn written_setup(text: &str) -> Result<WrittenSetup, JsError> {
+    WrittenSetup::read(text).or_else(|_| overrides(text).map(WrittenSetup::from))
 }
 
 fn side_count(figure: &Figure) -> usize {
@@ -301,7 +305,8 @@ impl ParsedScenario {
             }
             figure.choose(side - 1);
         }
-        figure.compare_with(options.before.as_deref().map(overrides).transpose()?);
+        let before = options.before.as_deref().map(written_setup).transpose()?;
+        figure.compare_with(before.map(|before| before.beside(figure.model())));
         let take = figure.take().ok_or_else(|| JsError::new("the cluster can't be started"))?;
         let count = take.scenes().len();
         let film = Film { figure: &figure, lang, theme, style: STYLE }

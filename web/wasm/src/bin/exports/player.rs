@@ -9,13 +9,15 @@ use std::rc::Rc;
 use highwater_assessment::{Answer, Block, Line, Row, html, mistakes};
 use highwater_diagram::sketch::PictureSize;
 use highwater_diagram::{Mark, describe, svg};
-use highwater_figure::{Division, Figure, Film, FilmWriter, Layout, Palette, STYLE, Take};
+use highwater_figure::{
+    ComparedTakes, Division, Figure, Film, FilmWriter, Layout, Palette, STYLE, Take,
+};
 use highwater_messages::Locale;
 use highwater_messages::{Label, Lang, result};
-use highwater_scenario::Settings;
 use highwater_scenario::link::{Link, Note, OWN_TEXT, compression};
 use highwater_scenario::model::Scenario;
 use highwater_scenario::settings::Setting;
+use highwater_scenario::{Settings, WrittenSetup};
 use serde::Serialize;
 use wasm_bindgen::prelude::{JsError, JsValue, wasm_bindgen};
 
@@ -117,11 +119,15 @@ fn to_js(value: &impl Serialize) -> Result<JsValue, JsValue> {
     Ok(serde_wasm_bindgen::to_value(value)?)
 }
 
-fn read_settings(attribute: &str, settings: &str) -> Result<Settings, OpenError> {
-    Settings::read(settings).map_err(|_| {
-        let invalid = settings.split('&').find(|part| Settings::read(part).is_err());
+fn read_attribute<T>(
+    name: &str,
+    text: &str,
+    read: fn(&str) -> Result<T, Note>,
+) -> Result<T, OpenError> {
+    read(text).map_err(|_| {
+        let invalid = text.split('&').find(|part| read(part).is_err());
         OpenError {
-            title: format!("{attribute}=\"…{}…\"", invalid.unwrap_or(settings)),
+            title: format!("{name}=\"…{}…\"", invalid.unwrap_or(text)),
             mistakes: Vec::new(),
         }
     })
@@ -167,7 +173,7 @@ impl Player {
         by_events: bool,
     ) -> Result<Player, JsValue> {
         let lang = language(lang)?;
-        let settings = read_settings("settings", settings)?;
+        let settings = read_attribute("settings", settings, Settings::read)?;
         let division = if by_events { Division::Events } else { Division::Moments };
         let figure = Scenario::parse(text)
             .map(|scenario| Figure::divided(Rc::new(scenario), settings, division));
@@ -182,12 +188,15 @@ impl Player {
 
     /// Changes a setting, such as `min=2`. Returns a sentence on what that does, unless two runs show it.
     pub fn reconfigure(&mut self, setting: &str) -> Result<Option<String>, JsValue> {
-        Ok(self.figure.move_control(read_settings("settings", setting)?, self.lang))
+        Ok(self
+            .figure
+            .move_control(read_attribute("settings", setting, Settings::read)?, self.lang))
     }
 
-    /// Shows the run under these settings as "Before", or closes it.
+    /// Shows the run in this setup as "Before", or closes it.
     pub fn compare(&mut self, before: Option<String>) -> Result<(), JsValue> {
-        self.figure.compare_with(before.map(|it| read_settings("before", &it)).transpose()?);
+        let before = before.map(|text| read_attribute("before", &text, WrittenSetup::read));
+        self.figure.compare_with(before.transpose()?.map(|it| it.beside(self.figure.model())));
         Ok(())
     }
 
@@ -328,10 +337,17 @@ impl Player {
         let at = run.scenes().get(scene).map_or(0, |scene| scene.position);
         Link {
             text: slug.is_none().then(|| text.into()),
-            before: comparison.map(|it| *it.before.timeline().settings()),
+            before: comparison.map(ComparedTakes::written_before),
             ..Link::to(slug.as_deref().unwrap_or(OWN_TEXT), run.timeline(), at)
         }
         .write_whole()
+    }
+
+    /// A text that opens on the side that is shown.
+    #[wasm_bindgen(js_name = onShownSide)]
+    #[must_use]
+    pub fn on_shown_side(&self, text: &str) -> String {
+        self.figure.text_on_side(text)
     }
 
     /// A text with these controls in place of its own.

@@ -106,7 +106,7 @@ impl Outline<'_> {
                 .collect(),
             counter: if figure.has_moments() { "moment" } else { "scene" },
             settings: figure.current_settings().write(),
-            before: figure.comparison().map(|it| it.before.timeline().settings().write()),
+            before: figure.comparison().map(|it| it.written_before().write()),
             controls: values
                 .iter()
                 .filter(|(it, _)| controls.contains(it))

@@ -1,0 +1,153 @@
+//! The main difference between two setups, and what the other one has in its favour.
+
+use highwater_assessment::assessment::Assessment;
+use highwater_messages::{Lang, tradeoffs as words};
+use highwater_scenario::failures::FailureClass;
+
+use super::{Cell, Row, Table};
+use crate::comparison::is_overloaded;
+
+/// What a failure does to a setup, the worst last.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
+pub(super) enum Gravity {
+    Recovers,
+    Repair,
+    Loss,
+}
+
+impl Gravity {
+    /// `None` if the cell does not show it.
+    pub(super) fn of(cell: &Cell) -> Option<Gravity> {
+        let run = cell.result()?;
+        match run {
+            _ if run.harms_records() || run.outcome.metadata.is_some() => Some(Gravity::Loss),
+            _ if run.needs_repair() => Some(Gravity::Repair),
+            _ => run.keeps_records().then_some(Gravity::Recovers),
+        }
+    }
+}
+
+/// A failure that a design is expected to survive comes before a disaster, and within each a loss before an outage.
+type Importance = (bool, Gravity);
+
+impl Row<'_> {
+    fn is_expected(&self) -> bool {
+        self.failure.class == FailureClass::Everyday || self.failure.id.zone.is_some()
+    }
+
+    /// The worse column and what happens in it, if the other one is spared that.
+    fn worse(&self) -> Option<(usize, Gravity)> {
+        let [first, second] = [Gravity::of(self.cells.first()?)?, Gravity::of(self.cells.get(1)?)?];
+        (first != second).then_some((usize::from(first < second), first.max(second)))
+    }
+
+    pub(super) fn importance(&self) -> Option<Importance> {
+        self.worse().map(|(_, gravity)| (self.is_expected(), gravity))
+    }
+}
+
+/// A reason against one column.
+struct Reason {
+    worse: usize,
+    importance: Importance,
+    sentence: String,
+}
+
+impl Table<'_> {
+    /// The main difference, followed by the main one in the other direction. Empty until two columns have been played.
+    #[must_use]
+    pub fn main_differences(&self, lang: Lang) -> Vec<String> {
+        let [(_, first), (_, second)] = &self.columns[..] else { return Vec::new() };
+        if !self.is_complete() {
+            return Vec::new();
+        }
+        if first.plays_like(*second) {
+            return vec![words::same_setups(lang)];
+        }
+        let unusable = Vec::from_iter([0, 1].into_iter().filter_map(|it| self.unusable(it, lang)));
+        if !unusable.is_empty() {
+            return unusable;
+        }
+        let (of_zones, shared) = self.of_zones(lang);
+        let rows = self.rows.iter().filter(|row| row.failure.id.zone.is_none());
+        let of_rows = rows.filter_map(|row| {
+            let (worse, gravity) = row.worse()?;
+            let text = if gravity == Gravity::Loss {
+                words::only_one_loses
+            } else {
+                words::only_one_stops
+            };
+            let sentence =
+                text(lang, row.failure.title(lang), self.name(worse), self.name(1 - worse));
+            Some(Reason { worse, importance: row.importance()?, sentence })
+        });
+        // Of equally important reasons, `max_by_key` takes the last.
+        let reasons = Vec::from_iter(of_rows.rev().chain(of_zones));
+        let main = reasons.iter().max_by_key(|reason| reason.importance);
+        let others = reasons.iter().filter(|it| main.is_some_and(|main| main.worse != it.worse));
+        let opposite = others.max_by_key(|reason| reason.importance);
+        let main = main.map_or_else(|| words::same_harms(lang), |it| it.sentence.clone());
+        let workload = (!first.has_workload_of(*second)).then(|| words::other_workload(lang));
+        let opposite = opposite.map(|reason| reason.sentence.clone());
+        [main].into_iter().chain(opposite).chain(shared).chain(workload).collect()
+    }
+
+    fn name(&self, column: usize) -> &str {
+        &self.columns[column].0
+    }
+
+    fn unusable(&self, column: usize, lang: Lang) -> Option<String> {
+        let healthy: &Assessment = self.healthy.cells[column].result()?;
+        if healthy.outcome.acknowledged == 0 {
+            return Some(words::never_writes(lang, self.name(column)));
+        }
+        is_overloaded(healthy).then(|| words::overloaded(lang, self.name(column)))
+    }
+
+    /// Each column is judged by its worst zone, since the zones of two clusters need not correspond. Without a
+    /// difference, there is a sentence if both are harmed.
+    fn of_zones(&self, lang: Lang) -> (Option<Reason>, Option<String>) {
+        let [first, second] = [0, 1].map(|column| self.worst_zone(column, lang));
+        let gravities = [&first, &second].map(|it| it.as_ref().map(|(gravity, _)| *gravity));
+        let text = |own: &Option<(Gravity, String)>, column| match own {
+            Some((_, sentence)) => sentence.clone(),
+            None => words::zones_unset(lang, self.name(column)),
+        };
+        let mut sentences = [text(&first, 0), text(&second, 1)];
+        // Without zones, Kafka does nothing to keep the replicas apart.
+        let [own, other] = gravities.map(|gravity| gravity.unwrap_or(Gravity::Repair));
+        if own == other {
+            let is_harmed = gravities.iter().flatten().any(|it| *it > Gravity::Recovers);
+            return (None, is_harmed.then(|| sentences.join(" ")));
+        }
+        let worse = usize::from(own < other);
+        if own.min(other) == Gravity::Repair && gravities[1 - worse].is_some() {
+            sentences[1 - worse] = words::zones_keep_records(lang, self.name(1 - worse));
+        }
+        let sentence = format!("{} {}", sentences[1 - worse], sentences[worse]);
+        (Some(Reason { worse, importance: (true, own.max(other)), sentence }), None)
+    }
+
+    fn worst_zone(&self, column: usize, lang: Lang) -> Option<(Gravity, String)> {
+        let zones = self.rows.iter().filter_map(|row| {
+            Some((row.failure.id.zone.as_deref()?, Gravity::of(&row.cells[column])?))
+        });
+        let zones = Vec::from_iter(zones);
+        let worst = zones.iter().map(|(_, gravity)| *gravity).max()?;
+        let mut names =
+            Vec::from_iter(zones.iter().filter(|(_, it)| *it == worst).map(|(zone, _)| *zone));
+        let (name, is_any, last) = (self.name(column), names.len() == zones.len(), names.pop()?);
+        let zone = if names.is_empty() {
+            last.to_owned()
+        } else {
+            words::one_of(lang, names.join(", "), last)
+        };
+        let sentence = match worst {
+            Gravity::Recovers => words::zones_keep_writing(lang, name),
+            Gravity::Repair if is_any => words::zones_stop_all(lang, name),
+            Gravity::Repair => words::zones_stop(lang, name, zone),
+            Gravity::Loss => words::zones_lose(lang, name, zone),
+        };
+        Some((worst, sentence))
+    }
+}
