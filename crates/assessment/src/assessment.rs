@@ -85,6 +85,8 @@ pub struct Assessment {
     acked_meanwhile: u64,
     /// Whether whole logs were lost. A script without traffic writes too few records to say so.
     pub lost_logs: LostLogs,
+    /// Whether the controller has counted an unclean election.
+    pub has_unclean_election: bool,
     /// Whether a lost record was sent with `acks=0`.
     pub loses_without_ack: bool,
     /// The time to acknowledge the first record, which is usually written before any fault.
@@ -198,7 +200,8 @@ impl Assessment {
                 (|service| service.read_outage, |service| service.read_repair),
                 if goes_on { WaitsFor::of_reads(active, &periods) } else { None },
             ),
-            is_producer_idle: !run.is_live() && outage::is_producer_idle(source, &periods),
+            is_producer_idle: !run.is_live()
+                && [source, active].iter().all(|it| outage::is_producer_idle(it, &periods)),
             without_reads_only: outage::time(&periods, &|service| {
                 service.read_outage.is_some() && service.write_outage.is_none()
             }),
@@ -220,6 +223,7 @@ impl Assessment {
             } else {
                 LostLogs::None
             },
+            has_unclean_election: source.counters().unclean_elections > 0,
             loses_without_ack: has_loss && loses_without_ack(clusters),
             first_ack: first_ack(source),
             usual_wait: active.traffic().usual_wait(),

@@ -27,10 +27,14 @@ fn a_command_says_what_the_clients_experienced() {
         ("run settings-by-workload --rf 1", "can’t be compared", "less storage"),
         ("run metrics-in-failure --min-isr 3", "can’t be compared", "instead of"),
         ("run @rebuild.hw --min-isr 3", "return, and for 2 h 47 min", "in this run) (before"),
-        ("run rolling-restart --rf 5 --min-isr 5", "5 times (up to 11 s each", "for 51 s"),
+        (
+            "run rolling-restart --rf 5 --min-isr 5",
+            "Cost: writes stop until a repair in 5 cases",
+            "for 51 s",
+        ),
         (
             "run kip101-loss --min-isr 2",
-            "Cost: writes stop until broker 1 returns",
+            "Cost: the topic can’t take writes until broker 1 returns",
             "No difference",
         ),
         ("run elr-membership --acks all", "1 write has an unknown result", "write fails"),

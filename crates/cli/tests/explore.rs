@@ -169,7 +169,7 @@ assumptions:
   - There is one controller, which is always available and sees every change immediately. It shares no process with a broker.
   - The producer writes one record at a time and never retries.
   - Consumers immediately read everything that the leader exposes, and never read from a follower.
-  - All running brokers can reach each other; a follower that doesn't fetch is only slow. No broker freezes, no disk fills up or fails, and racks are not considered.
+  - All running brokers can reach each other; a follower that doesn't fetch is only slow. No broker freezes, no disk fills up or fails, and zones are not considered.
   - New metadata reaches a broker immediately, unless it is disconnected from the controller.
   - Nothing happens between a follower's request and the response.
   - A leader's ISR change request gets an immediate response, unless the leader is disconnected.

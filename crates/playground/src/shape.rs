@@ -40,18 +40,33 @@ pub fn controllers_hint(cluster: &Cluster, lang: Lang) -> String {
 /// Where the controllers of a cluster with racks are.
 #[must_use]
 pub fn controller_racks(cluster: &Cluster, lang: Lang) -> Option<String> {
-    let config = cluster.config();
-    config.racks.first()?;
-    let voters = cluster.voters().iter().map(|it| Node::Voter(it.voter.id));
-    let racks = voters.filter_map(|it| config.rack_of(it));
-    let names: Vec<&str> = racks.map(|rack| config.rack_name(rack)).collect();
+    cluster.config().racks.first()?;
+    let names = racks_of_voters(cluster);
     if names.is_empty() {
         return Some(words::controller_outside(lang));
     }
-    let quorum = cluster.config().controllers.voters();
-    let is_needed =
-        |rack: &&&str| !is_majority(names.iter().filter(|it| it != rack).count(), quorum);
-    let warning = names.iter().find(is_needed).map(|rack| words::quorum_rack(lang, *rack));
+    let warning = rack_with_majority(cluster).map(|rack| words::quorum_rack(lang, rack));
     let sentences = [words::controllers_in(lang, names.join(", "))].into_iter().chain(warning);
     Some(sentences.collect::<Vec<_>>().join(" "))
+}
+
+/// The same if it decides the result of a rack's loss. Otherwise the picture says enough.
+#[must_use]
+pub fn decisive_controller_racks(cluster: &Cluster, lang: Lang) -> Option<String> {
+    let is_decisive = cluster.voters().is_empty() || rack_with_majority(cluster).is_some();
+    controller_racks(cluster, lang).filter(|_| is_decisive)
+}
+
+fn racks_of_voters(cluster: &Cluster) -> Vec<&str> {
+    let config = cluster.config();
+    let racks = cluster.voters().iter().filter_map(|it| config.rack_of(Node::Voter(it.voter.id)));
+    racks.map(|rack| config.rack_name(rack)).collect()
+}
+
+/// A rack without which the controllers have no majority.
+fn rack_with_majority(cluster: &Cluster) -> Option<&str> {
+    let (names, quorum) = (racks_of_voters(cluster), cluster.config().controllers.voters());
+    let is_needed =
+        |rack: &&str| !is_majority(names.iter().filter(|it| *it != rack).count(), quorum);
+    names.iter().copied().find(is_needed)
 }

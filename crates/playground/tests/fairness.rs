@@ -87,7 +87,7 @@ fn one_replica_looks_worse_than_three() {
         ]
     );
     assert_eq!(
-        one[10].headline, "3 records are lost.",
+        one[10].headline, "3 acknowledged records are lost.",
         "a power cut takes only what is not on disk"
     );
 }

@@ -311,6 +311,7 @@ fn the_menu_names_a_rack_that_the_quorum_depends_on() {
         let run = play(&shaped(&[Change::Sites(layout)]).scenario, Settings::NONE, 0);
         let hint = shape::controller_racks(run.last(), Lang::En).unwrap();
         assert_eq!(hint.contains("Without zone a"), is_named, "{hint}");
+        assert_eq!(shape::decisive_controller_racks(run.last(), Lang::En).is_some(), is_named);
     }
 }
 

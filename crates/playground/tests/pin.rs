@@ -70,6 +70,7 @@ fn the_main_differences_of_designs() {
     let [three, two, tie_breaker] =
         [SiteLayout::Three, SiteLayout::Two, SiteLayout::TieBreaker].map(design);
     let change = Intent::ChangeCluster;
+    let load = change(Change::Load(Some(Load::MEDIUM)));
     let mut text = String::new();
     for (first, second) in [
         (vec![two.clone()], vec![tie_breaker.clone()]),
@@ -83,6 +84,13 @@ fn the_main_differences_of_designs() {
         (vec![three.clone()], vec![change(Change::Load(Some(Load::MEDIUM)))]),
         (vec![three.clone()], vec![change(Change::Partitions(3))]),
         (vec![three.clone()], vec![change(Change::Mirror(true))]),
+        (vec![], vec![set("unclean=on")]),
+        (vec![], vec![set("min=3")]),
+        (vec![three.clone(), load.clone()], vec![change(Change::Brokers(6))]),
+        (
+            vec![three.clone(), load, change(Change::Partitions(6))],
+            vec![change(Change::Brokers(6))],
+        ),
         (vec![three], vec![]),
     ] {
         let store = compared(&first, &second);
@@ -142,5 +150,34 @@ fn a_row_plays_in_both_setups() {
     store.apply(Intent::WatchBoth(zone("b")));
     for run in [store.before_run().unwrap(), store.timeline()] {
         assert!(run.model().to_string().contains("stop rack:b"));
+    }
+}
+
+#[test]
+fn a_cell_says_why_a_zone_or_a_whole_log_is_missed() {
+    let store = compared(&[design(SiteLayout::TieBreaker)], &[set("rf=3")]);
+    let text = document(&store);
+    assert!(text.contains("zone a returns. The other zones have fewer replicas than"), "{text}");
+    let text = document(&compared(&[], &[set("unclean=on")]));
+    assert!(text.contains("whole log is lost. Kafka elects the last leader"), "{text}");
+}
+
+#[test]
+fn a_change_after_the_pin_is_drawn_beside_the_pinned_setup() {
+    let (earlier, rf) = (set("min=1"), set("rf=4"));
+    let store = open(HEALTHY, [Intent::Failure("disk-dies"), earlier, Intent::TogglePin, rf]);
+    assert_eq!(store.before_run().unwrap().settings().min_insync_replicas(), Some(1));
+}
+
+#[test]
+fn a_change_under_a_new_load_or_mirror_is_drawn_beside_that_load_or_mirror() {
+    for added in [Change::Load(Some(Load::MEDIUM)), Change::Mirror(true)] {
+        for change in [set("rf=2"), Intent::ChangeCluster(Change::Partitions(2))] {
+            let intents = [Intent::Failure("disk-dies"), Intent::ChangeCluster(added), change];
+            let store = open(HEALTHY, intents);
+            let [before, now] = [store.before_run().unwrap(), store.timeline()]
+                .map(|run| (Load::of(run.model()), run.pair().is_some()));
+            assert_eq!(before, now);
+        }
     }
 }

@@ -157,14 +157,11 @@ fn the_steps_show_a_gain_and_a_cost_of_each_setting_and_end_at_what_to_set() {
         ("acks in 25 ms instead of 45 ms", "1 acknowledged record is lost (#E)"),
         ("less storage (1×", "everything"),
         ("less storage (2×", "writes fail"),
-        (
-            "a shorter write outage, which begins only at a later fault",
-            "8 acknowledged records are lost",
-        ),
+        ("the write outage begins later", "8 acknowledged records are lost"),
         ("nothing is lost", "writes stop"),
         ("none", "writes fail"),
         (
-            "a shorter write outage, which does not last until broker 0 returns",
+            "the write outage does not last until broker 0 returns",
             "20 acknowledged records are lost",
         ),
     ] {

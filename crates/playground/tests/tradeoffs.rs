@@ -161,7 +161,7 @@ fn a_cell_has_its_loss_and_says_how_its_outage_ends() {
         ("min=1", "Writes resume by themselves after 10 s."),
         ("min=3", "Writes stop until broker 0 returns."),
         ("rf=1&min=1", "Writes stop until broker 0 returns."),
-        ("acks=1", "1 record is lost. Writes resume by themselves after 10 s."),
+        ("acks=1", "1 acknowledged record is lost. Writes resume by themselves after 10 s."),
     ] {
         assert_eq!(text("crash-mid-write", settings), expected);
     }
@@ -203,7 +203,7 @@ fn a_change_that_makes_no_difference_leads_to_a_failure_where_it_does() {
 #[test]
 fn the_line_below_a_control_follows_its_value() {
     let costs = |text| Costs::of(&failure("playground"), &settings(text), Lang::En);
-    assert!(costs("rf=5").rf.contains("5× the storage"));
+    assert!(costs("rf=5").rf.contains("5× storage"));
     assert!(costs("rf=5&min=3").min_isr.contains("3 replicas down stop writes"));
     assert!(costs("min=3").min_isr.contains("any replica down"));
     // Since 3.7 the high watermark stops below the minimum.

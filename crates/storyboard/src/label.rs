@@ -111,6 +111,7 @@ impl CellLabel {
             sentences.push(match (run.lost_logs, run.amount(Measure::Lost)) {
                 (LostLogs::All, _) => words::cell_everything_lost(lang),
                 (LostLogs::Some, _) => words::cell_partition_lost(lang),
+                _ if run.loses_without_ack => sentence(run.describe(Measure::Lost, lang)),
                 (_, Amount::Records(1)) => words::cell_one_lost(lang),
                 (_, Amount::Records(_)) => {
                     words::cell_records_lost(lang, run.figure(Measure::Lost, lang))
@@ -119,6 +120,9 @@ impl CellLabel {
                     words::cell_bytes_lost(lang, run.figure(Measure::Lost, lang))
                 }
             });
+            if run.has_unclean_election && !run.setup.topic.unclean {
+                sentences.push(words::last_leader_elected(lang));
+            }
         }
         sentences.extend(harms.into_iter().map(|harm| sentence(run.describe(harm, lang))));
         let time = |measure| short_duration(lang, run.number(measure));
@@ -140,18 +144,18 @@ impl CellLabel {
                 outages => words::cell_writes_stop(lang, outages.own_extent(&time, lang)),
             });
         }
-        if let Some(WaitsFor::Zone { holds_majority: true, .. }) = run.writes.ending.repair() {
-            sentences.push(words::holds_majority(lang));
+        if let Some(WaitsFor::Zone { holds_majority, is_below_minimum, .. }) =
+            run.writes.ending.repair()
+        {
+            sentences.extend(holds_majority.then(|| words::holds_majority(lang)));
+            sentences.extend(is_below_minimum.then(|| words::too_few_replicas_left(lang)));
         }
         let others = run.harms(Harm::Service).filter(|harm| run.outages(*harm).is_none());
         let others = others.filter(|harm| !run.repeats_another(*harm));
         sentences.extend(others.map(|harm| sentence(run.describe(harm, lang))));
-        if let Some(bytes) = run.outcome.bytes.filter(|_| run.outcome.lost == 0)
-            && !bytes.ends_with_fewer_copies
-            && bytes.with_fewer_copies >= capacity::LONG_MS + run.outcome.without_writes
-        {
-            sentences
-                .push(words::short_of_copies(lang, coarse_duration(lang, bytes.with_fewer_copies)));
+        if lacks_a_copy_for_long(run) {
+            let time = coarse_duration(lang, run.number(Measure::WithFewerCopies));
+            sentences.push(words::short_of_copies(lang, time));
         }
         if sentences.is_empty() {
             let is_spared = run.faults.spare_replicas;
@@ -186,6 +190,16 @@ impl CellLabel {
             self.details.push(detail);
         }
     }
+}
+
+/// Whether a run that keeps its records takes much longer to copy them again than its writes stop.
+#[must_use]
+pub fn lacks_a_copy_for_long(run: &Assessment) -> bool {
+    run.outcome.bytes.is_some_and(|bytes| {
+        run.outcome.lost == 0
+            && !bytes.ends_with_fewer_copies
+            && bytes.with_fewer_copies >= capacity::LONG_MS + run.outcome.without_writes
+    })
 }
 
 fn severity(run: &Assessment) -> Severity {

@@ -10,7 +10,7 @@ use highwater_messages::{Lang, tradeoffs as words};
 use highwater_protocol::sorting::SharedSort;
 use highwater_scenario::Settings;
 use highwater_scenario::failures::Failure;
-use highwater_storyboard::label::{CellLabel, Severity};
+use highwater_storyboard::label::{CellLabel, Severity, lacks_a_copy_for_long};
 
 use crate::comparison::{Column, FailureScenario, failures};
 use difference::Gravity;
@@ -70,31 +70,35 @@ impl Row<'_> {
         Some(Comparison::new(first.result()?, second.result()?))
     }
 
+    /// Whether one column lacks a copy for longer, and its cell says so.
+    fn has_longer_copy(&self) -> bool {
+        let is_longer = self.comparison().is_some_and(|it| it.differs_in(Measure::WithFewerCopies));
+        is_longer && self.cells.iter().filter_map(Cell::result).any(lacks_a_copy_for_long)
+    }
+
     fn differs(&self) -> bool {
         let [first, second] = &self.cells[..] else { return false };
         match self.comparison() {
-            _ if Gravity::of(first)
-                .zip(Gravity::of(second))
-                .is_some_and(|(own, other)| own != other) =>
-            {
-                true
-            }
+            _ if self.gravities().is_some_and(|[own, other]| own != other) => true,
             // While both wait for a repair, the script decides how much fails.
-            Some(comparison)
-                if comparison.before.needs_repair() && comparison.now.needs_repair() =>
-            {
+            Some(comparison) if self.both_wait_for_repair() => {
                 let recovery = |run: &Assessment| match run.writes.ending {
                     Ending::Repaired { recovery, .. } => recovery,
                     _ => 0,
                 };
+                let goes_on_writing = |run: &Assessment| run.writes.ending == Ending::ByItself;
                 comparison.differences.iter().any(|it| it.harm == Some(Harm::Records))
+                    || goes_on_writing(&comparison.before) != goes_on_writing(&comparison.now)
                     || recovery(&comparison.before).abs_diff(recovery(&comparison.now))
                         >= LONG_OUTAGE_MS
             }
-            Some(comparison) if comparison.not_comparable.is_none() => comparison
-                .differences
-                .iter()
-                .any(|it| it.harm.is_some() || it.measure == Measure::WithoutWrites),
+            Some(comparison) if comparison.not_comparable.is_none() => {
+                comparison
+                    .differences
+                    .iter()
+                    .any(|it| it.harm.is_some() || it.measure == Measure::WithoutWrites)
+                    || self.has_longer_copy()
+            }
             _ => {
                 !self.cells.contains(&Cell::Pending)
                     && first.label(Lang::En) != second.label(Lang::En)

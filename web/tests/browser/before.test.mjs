@@ -84,7 +84,7 @@ test("a recommended plan can be downloaded and checked, and faults can be exclud
   await headline(page, /^A disk loss/);
   await page.getByText("Defaults, controllers, time and faults").click();
   for (const kind of ["process crash", "power loss", "disk loss"]) await page.getByRole("checkbox", { name: kind }).uncheck();
-  await headline(page, /^A power loss in rack/);
+  await headline(page, /^A power loss in zone/);
   await unfold(page);
   await page.getByText("Commands", { exact: true }).click();
   const [download] = await Promise.all([page.waitForEvent("download"), page.getByText("Download plan-1.json").click()]);
@@ -323,7 +323,7 @@ test("the answer can be copied and saved as Markdown, links to its run, and surv
 test("a file that is opened twice counts once, and pressing a rack stops its controllers too", async (t) => {
   const page = await before(t, { text: describeCluster(3, 10).replace("[1001,1002,1003]", "[1,2,3]") });
   await page.locator("#racks").fill("1,2=az-a 3=az-b");
-  await headline(page, "A power loss in rack az-a leaves the controllers without a majority");
+  await headline(page, "A power loss in zone az-a leaves the controllers without a majority");
   await page.locator(".rack", { hasText: "Controllers: 1, 2" }).locator("[data-rack]").click();
   await page.locator("#answer[aria-busy=false] [data-broker='1001'].taken-down").waitFor();
   assert.match(await page.locator(".headline").textContent(), /^(?!With node|A power loss).*majority/);

@@ -27,7 +27,7 @@ const { assertInView } = reader;
 test("it opens on the crash and holds; a drag shows both runs at once, and its release replays them", async (t) => {
   const { page } = await open(t, MOVING);
   await page.clock.runFor(30_000);
-  await shows(page, "result", /nothing is lost.*wait 10 s, then succeed/);
+  await shows(page, "result", /nothing is lost.*wait 10 s, then resume by themselves/);
   await shows(page, "next", "What if acks=1?");
   const { x, y, width, height } = await page.getByTestId("rf").boundingBox();
   await page.mouse.move(x + width / 2, y + height / 2);

@@ -38,7 +38,10 @@ test("a docker-compose file opens in the playground, and a failure keeps its clu
   const tab = await follow(page, answer.getByRole("link", { name: "Open this cluster" }));
   await tab.getByTestId("min-isr").fill("3");
   await tab.getByTestId("summary").click();
-  for (const failure of ["zone-power-cut", "crash-before-copy"]) {
+  await tab.locator("[data-testid=failure-table][aria-busy=false]").waitFor();
+  await tab.getByTestId("alike").locator("summary").click();
+  const zoneLoss = await tab.getByTestId(/^yours-zone-power-cut-/).first().getAttribute("data-testid");
+  for (const failure of [zoneLoss.replace("yours-", ""), "crash-before-copy"]) {
     await tab.getByTestId(`yours-${failure}`).click();
     await tab.locator(`[data-testid="yours-${failure}"][aria-current="true"]`).waitFor();
     assert.match(await tab.getByTestId("diagram").textContent(), /703/);

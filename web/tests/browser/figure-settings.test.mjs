@@ -55,7 +55,7 @@ test("a library figure plays to its end with another minimum", async (t) => {
   const page = await openFigure(t, { scenario: "wait-or-lose", settings: "min=2", side: "2" });
   const all = await scenes(page);
   assert.ok(all.length > 4);
-  assert.match(all.at(-1).text, /with min.insync.replicas=2. Gain: .* Cost: 1 write fails/);
+  assert.match(all.at(-1).text, /with min.insync.replicas=2. Gain: .* Cost: writes stop until broker 0 returns.*1 write fails/);
   assert.equal(await page.locator(".notice").innerText(), "");
 });
 

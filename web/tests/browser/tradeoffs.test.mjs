@@ -44,9 +44,9 @@ test("both columns can be watched, and watching the reference keeps the user's s
   await click(page, "reference-crash-before-copy");
   await reader.toEnd(page);
   assert.deepEqual([await text(page, "score-lost"), await text(page, "score-latency")], ["0", "45 ms"]);
-  assert.equal(await text(page, "reference"), "Pinned\nacks=1");
+  assert.match(await text(page, "reference"), /^A: acks=1/);
   await click(page, "reference-crash-before-copy");
-  assert.equal(await text(page, "reference"), "Usual\nacks=all");
+  assert.match(await text(page, "reference"), /^(B|Usual): acks=all/);
 });
 
 test("pinned settings stay while the controls move", async (t) => {
@@ -54,22 +54,31 @@ test("pinned settings stay while the controls move", async (t) => {
   await page.getByTestId("rf").fill("5");
   await click(page, "pin");
   await page.getByTestId("rf").fill("4");
-  await shows(page, "tradeoff", "less storage (4× instead of 5×)");
+  await shows(page, "differing", /Storage5× the data4× the data/);
   await click(page, "pin");
   await shows(page, "tradeoff", "more storage (4× instead of 3×)");
 });
 
-test("the pinned column keeps its zones, and both titles name what differs", async (t) => {
+test("two designs are copied as Markdown and as rich text, and their link opens the same table", async (t) => {
   const { page } = await open(t);
-  await reader.shape(page, { "sites-three": true });
-  await click(page, "pin");
-  await finished(page, "failure-table");
-  const outage = () => page.getByTestId("reference-zone-power-cut").getAttribute("title");
-  const pinned = await page.getByTestId("yours-zone-power-cut").getAttribute("title");
-  await reader.shape(page, { "sites-two": true });
-  await shows(page, "tradeoff", /Cost:.*longer write outage/);
-  assert.deepEqual([await text(page, "own-column"), await text(page, "reference")], ["Yours\n2 racks", "Pinned\n3 racks"]);
-  assert.equal(await outage(), pinned);
+  await page.context().grantPermissions(["clipboard-read", "clipboard-write"]);
+  for (const id of ["design-three", "pin", "design-two"]) await click(page, id);
+  await shows(page, "tradeoff", "A keeps writing when any zone fails. B stops if zone a fails.");
+  await shows(page, "reference-zone-power-cut-a", "Writes resume by themselves");
+  await shows(page, "yours-zone-power-cut-a", "Writes stop until zone a returns.");
+  await click(page, "copy-document");
+  const [markdown, html] = await page.evaluate(async () => {
+    const [item] = await navigator.clipboard.read();
+    return Promise.all(["text/plain", "text/html"].map(async (type) => (await item.getType(type)).text()));
+  });
+  assert.match(markdown, /^\| Zone a fails \| Writes resume .* \| Writes stop until zone a returns\./m);
+  assert.match(html, /<table.*Writes stop until zone a returns\./s);
+  const other = await open(t, { hash: new URL(markdown.match(/\(<(.*)>\)/)[1]).hash });
+  await shows(other.page, "tradeoff", "B stops if zone a fails.");
+  assert.equal(await text(other.page, "differing"), await text(page, "differing"));
+  await click(page, "both-zone-power-cut-a");
+  await shows(page, "before-diagram", "zone c");
+  assert.doesNotMatch(await page.getByTestId("diagram").textContent(), /zone c/);
 });
 
 test("a change that makes no difference is one press from a failure where it does", async (t) => {
@@ -80,7 +89,7 @@ test("a change that makes no difference is one press from a failure where it doe
   await shows(page, "result", "No difference");
   await click(page, "clearer");
   assert.equal(await text(page, "title"), "Stale brokers return first");
-  await shows(page, "result", /28 s instead of 86 s.*20 acknowledged records are lost/);
+  await shows(page, "result", /does not last until broker 0 returns.*20 acknowledged records are lost/);
   assert.equal(await page.getByTestId("clearer").count(), 0);
 });
 

@@ -21,6 +21,7 @@ const RUNS = [
   { name: "five replicas, five minutes", hash: ownText(HISTORY), values: ["4", "3", "1", "2"] },
   { name: "six partitions, two minutes", hash: ownText(LARGE), values: ["4", "5", "1", "2"] },
 ];
+const TABLE = "the table for two setups of six brokers";
 const DISTANT = "1";
 const PAGES = 4;
 /** The time for which a user looks at a result before the next step. */
@@ -93,7 +94,38 @@ async function measureDrag(page: Page, values: string[], times: Times): Promise<
   times.drag.push(total);
 }
 
+/** The time from the move to RF 4 to the whole table, beside a pinned setup of six brokers in three zones. */
+async function measureTable(host: Host): Promise<number> {
+  const page = await browser.newPage({ viewport: { width: 1366, height: 768 }, reducedMotion: "reduce" });
+  await page.goto(`${host.url}workbench.html?lang=en&details=1#playground?kafka=4.4`);
+  await page.getByTestId("cluster").click();
+  await page.getByTestId("sites-three").click();
+  await page.getByTestId("brokers").fill("6");
+  await page.keyboard.press("Escape");
+  await page.getByTestId("pin").click();
+  await page.waitForTimeout(IDLE_MS);
+  await page.locator("[data-testid=failure-table][aria-busy=false]").waitFor();
+  const time = await page.getByTestId("rf").evaluate(async (input: HTMLInputElement) => {
+    const start = performance.now();
+    await new Promise((finish) => {
+      new MutationObserver((changes) => {
+        if (changes.some(({ target }) => (target as Element).matches("[data-testid=failure-table][aria-busy=false]"))) finish(undefined);
+      }).observe(document.body, { attributeFilter: ["aria-busy"], subtree: true });
+      input.value = "4";
+      input.dispatchEvent(new Event("input", { bubbles: true }));
+    });
+    return performance.now() - start;
+  });
+  await page.close();
+  return time;
+}
+
 const median = (times: number[]) => times.sort((a, b) => a - b)[Math.floor(times.length / 2)];
+
+function change(times: number[][]): string {
+  const [old, now] = times.map(median);
+  return `${old.toFixed(0)} → ${now.toFixed(0)} ms (${(now / old).toFixed(2)}×)`;
+}
 
 const [oldDist, newDist, pattern = ""] = process.argv.slice(2);
 if (!newDist) throw new Error("usage: slider.ts OLD_DIST NEW_DIST [PATTERN]");
@@ -113,11 +145,15 @@ for (const { name, hash, values } of RUNS) {
       }
     }
   }
-  const cells = columns.map((column) => {
-    const [old, now] = sites.map(({ times }) => median(times[column]));
-    return `${old.toFixed(0)} → ${now.toFixed(0)} ms (${(now / old).toFixed(2)}×)`;
-  });
+  const cells = columns.map((column) => change(sites.map(({ times }) => times[column])));
   console.log(`| ${name} | ${cells.join(" | ")} |`);
+}
+if (new RegExp(pattern).test(TABLE)) {
+  const times = hosts.map((): number[] => []);
+  for (let count = 0; count < 2 * PAGES; count += 1) {
+    for (const [index, host] of hosts.entries()) times[index].push(await measureTable(host));
+  }
+  console.log(`\n${TABLE}: ${change(times)}`);
 }
 await browser.close();
 for (const host of hosts) host.close();

@@ -20,6 +20,8 @@ pub enum Ending {
     /// The script has chosen the length of the wait, so only the time after the repair is a result.
     Repaired {
         by: WaitsFor,
+        /// How many outages have needed a repair. The other fields describe the longest.
+        count: u32,
         start: Millis,
         waited: Millis,
         recovery: Millis,
@@ -51,9 +53,9 @@ impl Ending {
                     .iter()
                     .all(|(at, is_start)| *is_start || !(last.end + 1..outage.end).contains(at));
             let by = WaitsFor::repair(run.last_clusters().active(), repair);
-            is_repaired
-                .then_some((waited, Ending::Repaired { by, start: outage.start, waited, recovery }))
+            is_repaired.then_some((by, outage.start, waited, recovery))
         });
+        let count = repaired.clone().count() as u32;
         let is_left_alone = |outage: &&Range<Millis>| {
             // A group or a transaction can need a node that no stopped partition does.
             let needs_node = within(outage).any(|(_, service)| {
@@ -71,8 +73,10 @@ impl Ending {
         let ends_with_repair = |outage: &Range<Millis>| {
             repairs.iter().any(|(at, _)| (*at..=at + OUTAGE_MS).contains(&outage.end))
         };
-        match repaired.max_by_key(|(waited, _)| *waited) {
-            Some((_, ending)) => ending,
+        match repaired.max_by_key(|(_, _, waited, _)| *waited) {
+            Some((by, start, waited, recovery)) => {
+                Ending::Repaired { by, count, start, waited, recovery }
+            }
             None if !outages.is_empty() && outages.iter().all(is_left_alone) => Ending::ByItself,
             None if matches!(outages, [only] if ends_with_repair(only)) => Ending::WithRepair,
             None => Ending::Unknown,

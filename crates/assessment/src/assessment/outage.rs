@@ -147,10 +147,12 @@ pub enum WaitsFor {
         needed: u8,
         ids: [Option<u32>; 4],
     },
-    /// The return of a zone in which every node is down. It can hold the majority of the controllers.
+    /// The return of a zone in which every node is down. It can hold the majority of the controllers, and replicas that a
+    /// partition needs for its minimum.
     Zone {
         name: ArrayString<ZONE_NAME_MAX>,
         holds_majority: bool,
+        is_below_minimum: bool,
     },
     /// The return of a majority of the controllers.
     Quorum,
@@ -186,10 +188,14 @@ impl WaitsFor {
     /// A repair, with the names that its nodes have in this cluster.
     pub(super) fn repair(state: &Cluster, repair: Repair) -> WaitsFor {
         match repair {
-            Repair::Rack { rack, holds_majority } => {
+            Repair::Rack { rack, holds_majority, is_below_minimum } => {
                 let name = state.config().rack_name(rack);
                 let name = &name[..name.floor_char_boundary(ZONE_NAME_MAX)];
-                WaitsFor::Zone { name: ArrayString::from(name).unwrap_or_default(), holds_majority }
+                WaitsFor::Zone {
+                    name: ArrayString::from(name).unwrap_or_default(),
+                    holds_majority,
+                    is_below_minimum,
+                }
             }
             Repair::Quorum => WaitsFor::Quorum,
             Repair::Network => WaitsFor::Network,

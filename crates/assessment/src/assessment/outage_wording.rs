@@ -30,6 +30,13 @@ impl Outages {
                     Ending::Unknown => words::for_time(lang, total),
                 };
             }
+            _ if let Ending::Repaired { by, count: count @ 2.., .. } = self.ending => {
+                let repairs = words::until_repairs(lang, count, by.text(lang));
+                return words::until_in_this_run(lang, repairs, total);
+            }
+            2 if let Some(repair) = self.ending.repair() => {
+                return words::twice_until(lang, repair.text(lang), total);
+            }
             count if let Some(repair) = self.ending.repair() => {
                 return words::several_until(lang, count, repair.text(lang), total);
             }
@@ -56,6 +63,9 @@ impl Outages {
     #[must_use]
     pub fn own_extent(self, total: &str, lang: Lang) -> String {
         match self.ending {
+            Ending::Repaired { by, count: count @ 2.., recovery: ..LONG_OUTAGE_MS, .. } => {
+                words::until_repairs(lang, count, by.text(lang))
+            }
             Ending::Repaired { by, recovery: ..LONG_OUTAGE_MS, .. } => by.text(lang),
             Ending::Repaired { .. } => Outages { count: 1, ..self }.extent(total, lang),
             Ending::Unknown | Ending::ByItself | Ending::WithRepair => self.extent(total, lang),

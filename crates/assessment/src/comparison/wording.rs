@@ -314,6 +314,10 @@ impl Comparison {
                 (false, false) => words::waits_less(lang, outage(lang), by.text(lang)),
             },
             _ if self.before.number(measure) < OUTAGE_MS => new,
+            [Ending::ByItself, _] => {
+                let time = short_duration(lang, self.before.number(measure));
+                result::was(lang, new, words::for_time(lang, time))
+            }
             _ => result::was(lang, new, old),
         }
     }

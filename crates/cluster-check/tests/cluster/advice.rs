@@ -85,7 +85,7 @@ fn long_lists_of_brokers_are_summarized() {
     for phrase in [
         "In all, 4 brokers",
         "Do not restart: 0, 10, 30, 40.\n  The other 86",
-        "rack r0, r1, r2. Broker 10, the active",
+        "zone r0, r1, r2. Broker 10, the active",
     ] {
         assert!(summary.contains(phrase), "{phrase}\n{summary}");
     }

@@ -137,7 +137,7 @@ fn changes() {
     let options = json!({"plan": case("three.json"), "elr": true, "unclean": false});
     check("old-tool-new-cluster.txt", options, false, "if the new replicas are still in the ELR.");
     let options = json!({"plan": case("generate.json"), "racks": "1=a 2=b 3,4=c"});
-    check("healthy.txt", options, false, "After this change, a power loss in rack c stops writes");
+    check("healthy.txt", options, false, "After this change, a power loss in zone c stops writes");
 }
 
 #[test]

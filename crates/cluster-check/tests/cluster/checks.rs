@@ -192,7 +192,7 @@ fn a_contradiction_names_both_places() {
     );
     let racks =
         files("topics.txt") + "a:9092 (id: 1 rack: a) -> (\n)\na:9092 (id: 1 rack: b) -> (\n)\n";
-    assert_not_known(&racks, restart(), Input, "two different racks");
+    assert_not_known(&racks, restart(), Input, "two different zones");
 }
 
 #[test]

@@ -100,11 +100,11 @@ fn each_stopped_replica_may_be_the_last_member_of_an_empty_isr() {
 fn the_loss_of_a_rack_includes_its_separate_controllers() {
     let (text, brokers) = (orders() + &controllers(0), "1,4=a 2=b 3=c");
     let with = |controllers: &str| json!({"racks": format!("{brokers} {controllers}")});
-    assert_answer(&text, with(""), Some(false), "[not known] Racks");
+    assert_answer(&text, with(""), Some(false), "[not known] Zones");
     assert!(report(&text, with("")).next.unwrap().text.contains("101=RACK"));
-    assert_answer(&text, with("101=a 102=b 103=c"), Some(true), "[passed] Racks");
+    assert_answer(&text, with("101=a 102=b 103=c"), Some(true), "[passed] Zones");
     let shared = played(&text, with("101,102=a 103=c"));
-    assert!(shared.headline.starts_with("A power loss in rack a leaves the controllers"));
+    assert!(shared.headline.starts_with("A power loss in zone a leaves the controllers"));
     assert_eq!(
         (shared.passes, shared.brokers.len(), shared.main_finding.is_some()),
         (false, 4, true)

@@ -15,7 +15,7 @@ fn nothing_that_is_out_of_sync_passes_without_a_warning() {
         &snapshot,
         json!({}),
         Some(false),
-        "[failed] Racks|!Copying|!catching up|!The copy fits",
+        "[failed] Zones|!Copying|!catching up|!The copy fits",
     );
 }
 
@@ -26,13 +26,13 @@ fn a_healthy_state_fails_if_one_failure_would_stop_writes() {
         &orders,
         json!({"racks": "1=a 2=b 3=c", "controllers": [1, 2, 3]}),
         Some(true),
-        "[passed] Racks|![warning]",
+        "[passed] Zones|![warning]",
     );
     assert_answer(
         &orders,
         json!({"racks": racks, "controllers": []}),
         Some(false),
-        "[failed] Racks: A power loss in rack a",
+        "[failed] Zones: A power loss in zone a",
     );
     assert_answer(
         &orders,
@@ -53,12 +53,12 @@ fn a_plan_lists_unknown_racks_as_not_checked() {
     let plan =
         r#"{"version":1,"partitions":[{"topic":"orders","partition":0,"replicas":[1,2,4]}]}"#;
     let orders = topic("orders", 2, &["1,2,3/1,2,3", "2,3,4/2,3,4"]);
-    assert_answer(&orders, json!({"plan": plan}), Some(true), "copy time, racks, logs.");
+    assert_answer(&orders, json!({"plan": plan}), Some(true), "copy time, zones, logs.");
     assert_answer(
         &orders,
         json!({"plan": plan, "racks": "1=a 2=b 3,4=c"}),
         Some(true),
-        "[passed] Racks",
+        "[passed] Zones",
     );
 }
 

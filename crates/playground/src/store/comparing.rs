@@ -1,5 +1,6 @@
 //! The run before a change of the setup.
 
+use highwater_scenario::own_cluster::Load;
 use std::rc::Rc;
 
 use highwater_assessment::changed::Change;
@@ -29,6 +30,14 @@ impl Store {
     #[must_use]
     pub fn before_setup(&self) -> Option<Setup> {
         self.before_run().map(|run| Setup::new(run.model(), user_settings(run)))
+    }
+
+    /// The setup that the next change is drawn beside. Another load or a mirror would hide the effect of that change.
+    pub(super) fn lasting_before(&self) -> Option<Setup> {
+        let (before, now) = (self.before_run()?, &self.runs.now);
+        let is_alike = Load::of(before.model()) == Load::of(now.model())
+            && before.pair().is_some() == now.pair().is_some();
+        self.before_setup().filter(|_| is_alike)
     }
 
     /// The run that the present one is compared with, drawn or not, if only their settings differ.

@@ -104,6 +104,11 @@ impl Store {
 
     pub(super) fn toggle_pin(&mut self) {
         self.pinned = self.pinned.is_none().then(|| self.present_setup(true));
+        if self.is_pinned() {
+            // The next change is then drawn beside the pinned setup, and not beside an earlier one.
+            self.forget_before();
+            self.is_table_open = true;
+        }
     }
 
     fn present_setup(&self, is_first: bool) -> Pinned {

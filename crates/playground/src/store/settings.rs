@@ -174,7 +174,7 @@ impl Store {
 
     /// Plays the script again from where the story was; a film goes on.
     pub(super) fn rerun(&mut self, overrides: Settings, setting: Setting) {
-        let (was_held, has_before) = (self.is_held(), self.before_run().is_some());
+        let (was_held, has_before) = (self.is_held(), self.lasting_before().is_some());
         let snapshot = self.snapshot();
         let scripted = self.with_actions_in_script();
         self.notice = scripted.is_none().then_some(Notice::Text(Text::NoHistory));

@@ -124,7 +124,7 @@ impl Store {
             .filter(|it| self.failure_named(it.id.name).is_some_and(|own| own.text == it.text));
         let (failure, settings) =
             (placed.and_then(|it| Failure::named(it.id.name)), self.choices.settings);
-        let mut before = self.before_setup().unwrap_or(self.choices.setup());
+        let mut before = self.lasting_before().unwrap_or(self.choices.setup());
         // While nothing has failed, a change only sets the cluster up.
         let is_compared = self.runs.now.is_live() && has_fault(&self.runs.now);
         if is_compared && before.scenario.has_cluster_of(&self.choices.scenario) {

@@ -11,8 +11,9 @@ use highwater_protocol::{BrokerId, BrokerSet};
 #[doc(hidden)]
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Repair {
-    /// A rack in which every node is down.
-    Rack { rack: RackId, holds_majority: bool },
+    /// A rack in which every node is down. It can hold the majority of the controllers, and replicas that a partition
+    /// needs for its minimum.
+    Rack { rack: RackId, holds_majority: bool, is_below_minimum: bool },
     /// A majority of the controllers.
     Quorum,
     /// So many of these brokers.
@@ -45,7 +46,10 @@ impl Repair {
         };
         let rack = config.distinct_racks().map(|(rack, _)| rack).find(is_enough);
         let holds_majority = repair == Repair::Quorum;
-        Some(rack.map_or(repair, |rack| Repair::Rack { rack, holds_majority }))
+        let is_away = |id: &BrokerId| is_down(cluster, Node::Broker(*id));
+        let is_below_minimum =
+            stopped.iter().any(|id| missing_for_minimum(cluster, *id, acks, &is_away) > Some(0));
+        Some(rack.map_or(repair, |rack| Repair::Rack { rack, holds_majority, is_below_minimum }))
     }
 }
 
@@ -90,15 +94,25 @@ fn brokers(
     is_away: &dyn Fn(&BrokerId) -> bool,
 ) -> Option<(BrokerSet, usize)> {
     let partition = cluster.registration(id)?;
-    let replicas = partition.replicas.len();
     let down = BrokerSet::from_iter(partition.replicas.iter().copied().filter(is_away));
-    let minimum = cluster.min_insync_replicas(id).into();
-    let minimum = effective_min_isr(minimum, replicas, cluster.kafka());
-    let is_enough = |more: &usize| admit(acks, replicas - down.len() + more, minimum).is_ok();
-    let for_minimum = (0..=down.len()).find(is_enough)?;
+    let for_minimum = missing_for_minimum(cluster, id, acks, is_away)?;
     let candidates = partition.leader_candidates(cluster.elects_uncleanly(id));
     if for_minimum <= 1 && !candidates.is_empty() && candidates.iter().all(|it| is_away(&it)) {
         return Some((candidates, 1));
     }
     (for_minimum > 0).then_some((down, for_minimum))
+}
+
+/// How many replicas have to return before a partition can accept writes. `None` if all of them are too few.
+fn missing_for_minimum(
+    cluster: &Cluster,
+    id: PartitionId,
+    acks: Acks,
+    is_away: &dyn Fn(&BrokerId) -> bool,
+) -> Option<usize> {
+    let replicas = &cluster.registration(id)?.replicas;
+    let down = replicas.iter().filter(|id| is_away(id)).count();
+    let minimum = cluster.min_insync_replicas(id).into();
+    let minimum = effective_min_isr(minimum, replicas.len(), cluster.kafka());
+    (0..=down).find(|more| admit(acks, replicas.len() - down + more, minimum).is_ok())
 }

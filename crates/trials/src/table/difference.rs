@@ -1,7 +1,8 @@
 //! The main difference between two setups, and what the other one has in its favour.
 
-use highwater_assessment::assessment::Assessment;
+use highwater_assessment::assessment::{Assessment, Ending, Measure};
 use highwater_messages::{Lang, tradeoffs as words};
+use highwater_protocol::BrokerSet;
 use highwater_scenario::failures::FailureClass;
 
 use super::{Cell, Row, Table};
@@ -35,9 +36,22 @@ impl Row<'_> {
         self.failure.class == FailureClass::Everyday || self.failure.id.zone.is_some()
     }
 
+    /// An outage that lasts until the repair is not better for the chance that it might have ended later by itself.
+    pub(super) fn both_wait_for_repair(&self) -> bool {
+        let runs = || self.cells.iter().filter_map(Cell::result);
+        runs().any(Assessment::needs_repair)
+            && runs().all(|run| run.needs_repair() || run.writes.ending == Ending::WithRepair)
+    }
+
+    pub(super) fn gravities(&self) -> Option<[Gravity; 2]> {
+        let least = if self.both_wait_for_repair() { Gravity::Repair } else { Gravity::Recovers };
+        let own = [Gravity::of(self.cells.first()?)?, Gravity::of(self.cells.get(1)?)?];
+        Some(own.map(|gravity| gravity.max(least)))
+    }
+
     /// The worse column and what happens in it, if the other one is spared that.
     fn worse(&self) -> Option<(usize, Gravity)> {
-        let [first, second] = [Gravity::of(self.cells.first()?)?, Gravity::of(self.cells.get(1)?)?];
+        let [first, second] = self.gravities()?;
         (first != second).then_some((usize::from(first < second), first.max(second)))
     }
 
@@ -86,10 +100,43 @@ impl Table<'_> {
         let main = reasons.iter().max_by_key(|reason| reason.importance);
         let others = reasons.iter().filter(|it| main.is_some_and(|main| main.worse != it.worse));
         let opposite = others.max_by_key(|reason| reason.importance);
+        let lesser = [0, 1].into_iter().filter(|it| reasons.iter().all(|other| other.worse != *it));
+        let lesser = lesser.filter_map(|worse| self.greater_amount(worse, lang));
         let main = main.map_or_else(|| words::same_harms(lang), |it| it.sentence.clone());
-        let workload = (!first.has_workload_of(*second)).then(|| words::other_workload(lang));
         let opposite = opposite.map(|reason| reason.sentence.clone());
-        [main].into_iter().chain(opposite).chain(shared).chain(workload).collect()
+        let workload = (!first.has_workload_of(*second)).then(|| words::other_workload(lang));
+        let others = opposite.into_iter().chain(lesser).chain(shared).chain(workload);
+        [main].into_iter().chain(others).chain(self.unused_brokers(lang)).collect()
+    }
+
+    /// The most important row in which a column has more of a harm, or has it for longer.
+    fn greater_amount(&self, worse: usize, lang: Lang) -> Option<String> {
+        self.differing_and_alike().0.into_iter().find_map(|row| {
+            let comparison = row.comparison().filter(|it| it.not_comparable.is_none())?;
+            let harms = if worse == 1 { comparison.costs() } else { comparison.gains() };
+            let text = harms.into_iter().find_map(|harm| match harm {
+                Measure::Lost => Some(words::loses_more as fn(_, _, _, _) -> _),
+                Measure::WithoutWrites => Some(words::stops_longer),
+                Measure::Rejected if !row.both_wait_for_repair() => Some(words::fails_more),
+                Measure::WithFewerCopies if row.has_longer_copy() => Some(words::copies_longer),
+                _ => None,
+            })?;
+            Some(text(lang, row.failure.title(lang), self.name(worse), self.name(1 - worse)))
+        })
+    }
+
+    /// More brokers make no difference while they have no replicas.
+    fn unused_brokers(&self, lang: Lang) -> Option<String> {
+        let [first, second] = [0, 1].map(|column| {
+            let setup = self.columns[column].1.setup();
+            let config = setup.settings.config(&setup.scenario);
+            let replicas =
+                config.topics.iter().flat_map(|topic| topic.assignments.iter().flatten());
+            (config.brokers.len(), BrokerSet::from_iter(replicas.copied()).len(), column)
+        });
+        let (count, used, column) = first.max(second);
+        (first.0 != second.0 && used < count)
+            .then(|| words::unused_brokers(lang, self.name(column), used, count))
     }
 
     fn name(&self, column: usize) -> &str {

@@ -77,7 +77,7 @@ impl Table<'_> {
     /// What holds for every column comes once, and anything else after its column's name.
     fn assumptions(&self, has_zones: bool, lang: Lang) -> Vec<String> {
         let mut all = vec![words::assume_simulated(lang), words::assume_repairs(lang)];
-        all.extend(has_zones.then(|| words::assume_zones(lang)));
+        all.push(if has_zones { words::assume_zones(lang) } else { words::assume_two_zones(lang) });
         all.push(words::latency_note(lang));
         let own = Vec::from_iter(self.columns.iter().map(|(_, it)| of_setup(it.setup(), lang)));
         let is_shared = |sentence: &&String| own.iter().all(|others| others.contains(sentence));

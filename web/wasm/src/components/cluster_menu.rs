@@ -40,6 +40,7 @@ pub(super) fn controls(ui: &Ui) -> Html {
             { mirror_controls(ui) }
             { controllers(ui, cluster) }
             { sites(ui, cluster) }
+            if !store.is_pinned() { { ui.button("pin-in-menu", &highwater_messages::tradeoffs::pin(lang), Intent::TogglePin) } }
             if !scenario.has_sizes() { <p class="hint">{ words::replays(lang) }</p> }
         </>
     }

@@ -31,7 +31,9 @@ pub(crate) fn FailureTable(ui: &Ui) -> Html {
     };
     let caveats = comparison.iter().flat_map(|it| caveats::of_table(it, lang));
     let (scenario, state) = (store.scenario(), store.timeline().last());
-    let is_plain = state.partitions().count() == 1 && state.voters().is_empty();
+    let is_plain = state.partitions().count() == 1
+        && state.voters().is_empty()
+        && *state.node_ids() == NodeIds::default();
     let is_other_cluster = !scenario.is_own_cluster() && !is_plain;
     let has_zones = table.rows.iter().any(|row| row.failure.id.zone.is_some());
     html! {

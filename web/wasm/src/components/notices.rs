@@ -55,7 +55,7 @@ pub(crate) fn Notices(ui: &Ui) -> Html {
         .into_iter()
         .chain(store.runs().remarks(&kinds, &store.derived().assessment.outcome, lang))
         .chain(
-            shape::controller_racks(store.timeline().last(), lang)
+            shape::decisive_controller_racks(store.timeline().last(), lang)
                 .filter(|_| store.derived().failure == Some(Failure::ZONE_LOST.name)),
         )
         .collect();

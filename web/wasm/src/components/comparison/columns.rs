@@ -31,10 +31,9 @@ pub(super) fn starting_points(ui: &Ui, table: &Table<'_>) -> Html {
     };
     html! {
         <div class="designs">
-            if store.has_changeable_cluster() {
-                <span role="group" aria-label={label.clone()}><span class="hint">{ label }</span>{ for designs }</span>
-            }
+            if store.has_changeable_cluster() { <span class="hint" aria-hidden="true">{ &label }</span> }
             { ui.button("pin", &pin, Intent::TogglePin) }
+            if store.has_changeable_cluster() { <span role="group" aria-label={label}>{ for designs }</span> }
         </div>
     }
 }
@@ -47,9 +46,10 @@ pub(super) fn headings(ui: &Ui, table: &Table<'_>) -> Html {
         let shown = store.shown_failure().map(|failure| &failure.id);
         let id = shown.filter(|id| column.failure(id).is_some());
         let edit = Intent::ReferenceFailure(id.cloned().unwrap_or(HEALTHY.into()));
+        let separator = if heading.differences.is_empty() { "" } else { ": " };
         html! {
             <th scope="col" data-testid={if is_edited { "own-column" } else { "reference" }}>
-                { name }{ " " }{ items("differences", heading.differences.split_inclusive(", ")) }
+                { name }{ separator }{ items("differences", heading.differences.split_inclusive(", ")) }
                 if !heading.zones.is_empty() { { items("zones", heading.zones.iter().map(String::as_str)) } }
                 if store.is_pinned() {
                     <small>{ heading.settings }</small>
