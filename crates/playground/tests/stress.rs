@@ -124,6 +124,5 @@ fn at_most_one_in_twenty_losses_has_no_cause() {
             }
         }
     }
-    println!("{} of {losses} losses have no cause", unexplained.len());
     assert!(losses > 0 && 20 * unexplained.len() <= losses, "of {losses}: {unexplained:?}");
 }

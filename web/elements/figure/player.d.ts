@@ -97,6 +97,8 @@ declare module "wasm:player" {
     table(scene: number): string;
     settings(): string;
     withControls(text: string, names: string): string;
+    /** A text that opens on the side that is shown. */
+    onShownSide(text: string): string;
     still(scene: number, theme: Theme | "auto", narrow?: boolean): string;
     animated(theme: Theme | "auto", narrow?: boolean): string;
     frames(theme: Theme, narrow?: boolean): Frame[] | StepLimit;

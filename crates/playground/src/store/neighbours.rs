@@ -14,6 +14,7 @@ use crate::pair;
 use crate::runs::Runs;
 
 /// What a neighbouring position still lacks. Each part is done in calls of its own.
+#[expect(clippy::large_enum_variant, reason = "a store has only one")]
 pub(super) enum Preparation {
     Now(PendingRun, Choices),
     Before(PendingRun, Runs, Choices),
