@@ -175,7 +175,7 @@ test("files are decoded, named in errors, and refused past the limit", async (t)
 test("names stay text", async (t) => {
   const page = await before(t, { text: "Topic: <i>t</i> Partition: 0 Leader: 1 Replicas: 1 Isr: 1" });
   await page.locator("#racks").fill("1=<i>r</i>");
-  await page.getByText("Rack <i>r</i>", { exact: true }).waitFor();
+  await page.getByText("Zone <i>r</i>", { exact: true }).waitFor();
   await headline(page, "<i>t</i>-0");
   assert.equal(await page.locator("main i").count(), 0);
 });

@@ -15,6 +15,8 @@ const says = (page, text) => page.getByText(text).first().waitFor();
 test("on a phone, a failover says what the target lacks, and synced offsets end the skipping", async (t) => {
   const { page } = await open(t, { path: "", width: 390, height: 780 });
   await reader.shape(page, { "mirror-on": true });
+  // The change opens at its result. At 3 s, the source is still healthy.
+  await reader.seek(page, 12);
   await page.getByRole("button", { name: "Lose the source" }).click();
   await says(page, "The source is down");
   await page.getByRole("button", { name: "Fail over" }).click();
@@ -50,6 +52,8 @@ test("under a load, tiered storage shortens a rebuild", async (t) => {
 test("the target can be shown, and a listed failure shows the source again", async (t) => {
   const { page } = await open(t, { path: "" });
   await reader.shape(page, { "mirror-on": true });
+  // The change opens at its result. At 3 s, the source is still healthy.
+  await reader.seek(page, 12);
   await click(page, "show-target");
   await says(page, /offset \d+ → \d+, not committed/);
   await says(page, "MirrorMaker: running");
