@@ -203,10 +203,7 @@ fn one_replica_that_escapes_an_unclean_election_is_not_shown_as_safe() {
 #[test]
 fn a_lower_minimum_does_not_shorten_an_outage_for_nothing() {
     let said = result(moved("stale-broker-first", &["min=1"]).comparison().unwrap());
-    assert!(
-        said.contains("the write outage does not last") && said.contains("only one copy"),
-        "{said}"
-    );
+    assert!(said.contains("no need to wait") && said.contains("only one copy"), "{said}");
 }
 
 #[test]

@@ -160,10 +160,7 @@ fn the_steps_show_a_gain_and_a_cost_of_each_setting_and_end_at_what_to_set() {
         ("the write outage begins later", "8 acknowledged records are lost"),
         ("nothing is lost", "writes stop"),
         ("none", "writes fail"),
-        (
-            "the write outage does not last until broker 0 returns",
-            "20 acknowledged records are lost",
-        ),
+        ("no need to wait until broker 0 returns", "20 acknowledged records are lost"),
     ] {
         let (failure, settings) = (named(step.failure()), step.settings(&latest));
         let now = Timeline::run(Rc::clone(&failure.scenario), settings).unwrap();

@@ -89,7 +89,7 @@ test("a change that makes no difference is one press from a failure where it doe
   await shows(page, "result", "No difference");
   await click(page, "clearer");
   assert.equal(await text(page, "title"), "Stale brokers return first");
-  await shows(page, "result", /does not last until broker 0 returns.*20 acknowledged records are lost/);
+  await shows(page, "result", /no need to wait until broker 0 returns.*20 acknowledged records are lost/);
   assert.equal(await page.getByTestId("clearer").count(), 0);
 });
 

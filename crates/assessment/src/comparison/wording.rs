@@ -311,6 +311,9 @@ impl Comparison {
                 (true, false) => words::waits_longer(lang, new, by.text(lang)),
                 (false, true) => words::stops_later(lang, outage(lang)),
                 (false, false) if old == new => words::shorter(lang, outage(lang)),
+                (false, false) if measure == Measure::WithoutWrites => {
+                    words::needs_no_wait(lang, by.text(lang))
+                }
                 (false, false) => words::waits_less(lang, outage(lang), by.text(lang)),
             },
             _ if self.before.number(measure) < OUTAGE_MS => new,
