@@ -15,8 +15,7 @@ const picture = (page) => page.getByTestId("diagram").getAttribute("aria-label")
 
 /** Looks at accessible names and closed panels, too. */
 async function assertNoPositions(page) {
-  // The table of failures plays another cluster, so it may have other ids if it says so.
-  const html = (await page.locator("main").innerHTML()).replace(/"other-cluster".*?<\/section>/s, "");
+  const html = await page.locator("main").innerHTML();
   assert.match(html, /broker 205/i);
   assert.equal(html.match(/.{0,60}(\b(broker|leader|follower)s? |\{)\d\b.{0,20}/i)?.[0], undefined);
 }
