@@ -160,6 +160,9 @@ fn a_cell_says_why_a_zone_or_a_whole_log_is_missed() {
     assert!(text.contains("zone a returns. The other zones have fewer replicas than"), "{text}");
     let text = document(&compared(&[], &[set("unclean=on")]));
     assert!(text.contains("whole log is lost. Kafka elects the last leader"), "{text}");
+    // A power cut takes only what was not flushed, whichever replica is elected.
+    let power_cut = text.lines().find(|line| line.contains("Power cut everywhere")).unwrap();
+    assert!(power_cut.contains("are lost") && !power_cut.contains("last leader"), "{power_cut}");
 }
 
 #[test]

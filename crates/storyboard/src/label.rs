@@ -120,7 +120,10 @@ impl CellLabel {
                     words::cell_bytes_lost(lang, run.figure(Measure::Lost, lang))
                 }
             });
-            if run.has_unclean_election && !run.setup.topic.unclean {
+            if run.lost_logs != LostLogs::None
+                && run.has_unclean_election
+                && !run.setup.topic.unclean
+            {
                 sentences.push(words::last_leader_elected(lang));
             }
         }
