@@ -1,4 +1,4 @@
-//! Computes the site's data and pictures: `highwater-site-data [FOLDER]`, by default the folder that trunk is building into.
+//! Computes the site's data and pictures: `highwater-site-data FOLDER`.
 //!
 //! `web/tooling/build` writes the pages from `data`. `card` is Learn's table of settings, `listing` the library for other
 //! programs, and `played` compares recordings of real clusters with the engine.
@@ -21,8 +21,7 @@ use std::path::PathBuf;
 use std::{env, fs};
 
 fn main() -> Result<(), Box<dyn Error>> {
-    let folder = env::args_os().nth(1).or_else(|| env::var_os("TRUNK_STAGING_DIR"));
-    let folder = PathBuf::from(folder.ok_or("name the folder of the built page")?);
+    let folder = PathBuf::from(env::args_os().nth(1).ok_or("name the folder of the built page")?);
     fs::create_dir_all(&folder)?;
     data::write(&folder)?;
     exports::write(&folder)?;

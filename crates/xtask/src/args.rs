@@ -29,7 +29,7 @@ usage: cargo xtask <task> [options]
   generate                       rewrite the catalog's keys, the reference of settings and the digests
   bench-engine REVISION          the engine's speed against a git revision; fails 10 % below it
   lab …                          play scenarios on real Kafka clusters; `lab help` says more
-  setup [--lint]                 install what the other tasks would, or only what the linters need
+  setup [--lint]                 install what building and testing need, or only what the linters need
   setup --browsers               install Firefox and WebKitGTK, whose tests are skipped without them
   help                           this text
 
@@ -66,6 +66,8 @@ pub(crate) struct Args {
     pub(crate) release: bool,
     pub(crate) port: Option<u16>,
     pub(crate) base_url: Option<String>,
+    /// `build` runs as the hook of Trunk.toml.
+    pub(crate) for_trunk: bool,
     /// The task uses `dist` as it is.
     pub(crate) no_build: bool,
     pub(crate) lint: bool,
@@ -100,6 +102,7 @@ pub(crate) fn parse(words: impl IntoIterator<Item = OsString>) -> Result<Args> {
             ("serve", Long("release")) => args.release = true,
             ("serve", Long("port")) => args.port = Some(parser.value()?.parse()?),
             ("build", Long("base-url")) => args.base_url = Some(parser.value()?.string()?),
+            ("build", Long("for-trunk")) => args.for_trunk = true,
             ("package" | "size" | "test", Long("no-build")) => args.no_build = true,
             ("setup", Long("lint")) => args.lint = true,
             ("setup", Long("browsers")) => args.browsers = true,

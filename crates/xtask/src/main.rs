@@ -11,6 +11,7 @@
 mod args;
 mod bench_engine;
 mod child;
+mod modules;
 mod package;
 mod page;
 mod places;
@@ -47,16 +48,17 @@ fn main() -> ExitCode {
 fn run(args: &Args) -> Result<()> {
     let places = &Places::find()?;
     if !args.no_build && ["package", "size"].contains(&&*args.task) {
-        page::build(places, None)?;
+        page::build(places, None, &[])?;
     }
     match &*args.task {
         "setup" if args.lint => {
             setup::ensure(places, &[Need::WasmTarget, Need::NodeTools]).map(drop)
         }
         "setup" if args.browsers => setup::ensure(places, &[Need::OtherBrowsers]).map(drop),
-        "setup" => setup::ensure(places, Need::ALL).map(drop),
+        "setup" => setup::ensure(places, Need::FOR_TESTS).map(drop),
         "serve" => serve::run(places, args),
-        "build" => page::build(places, args.base_url.as_deref()),
+        "build" if args.for_trunk => page::build_for_trunk(places),
+        "build" => page::build(places, args.base_url.as_deref(), &[]),
         "cards" => page::cards(places),
         "package" => package::run(places),
         "test" => suites::run(places, args),

@@ -8,6 +8,8 @@ use std::path::{Path, PathBuf};
 
 use anyhow::{Context, Result, anyhow};
 
+use crate::modules::Profile;
+
 /// The folders every task works with.
 pub(crate) struct Places {
     /// The top of the repository.
@@ -58,6 +60,11 @@ impl Places {
     /// The release page.
     pub(crate) fn dist(&self) -> PathBuf {
         self.root.join("dist")
+    }
+
+    /// The WebAssembly modules and their JavaScript.
+    pub(crate) fn modules(&self, profile: Profile) -> PathBuf {
+        self.target.join("modules").join(profile.name())
     }
 
     /// The page that `serve` works on: apart from `dist`, so that a test run beside it is not

@@ -3,7 +3,6 @@
 //! The playground needs neither trunk nor the site generator, which take longer to compile than it does. So it is built
 //! first. `web/tooling/serve/main.ts` serves it, and forwards requests to trunk once that listens.
 
-use std::fs;
 use std::io::Write;
 use std::net::{Ipv4Addr, TcpListener};
 use std::process::{Child, Stdio};
@@ -14,14 +13,11 @@ use serde_json::{Value, json};
 use crate::args::Args;
 use crate::child::{self, Programs};
 use crate::places::Places;
-use crate::setup::{self, Need, WASM_TARGET};
+use crate::setup::{self, Need};
 use crate::{page, progress};
 
 /// Where the search for a free port begins and how far it goes.
 const PORTS: std::ops::Range<u16> = 8080..8100;
-
-/// The files of `web/wasm/src/bin`.
-const MODULES: [&str; 5] = ["web", "analysis", "player", "editor", "cluster"];
 
 /// Sets up, then serves the site until it is stopped.
 pub(crate) fn run(places: &Places, args: &Args) -> Result<()> {
@@ -31,13 +27,13 @@ pub(crate) fn run(places: &Places, args: &Args) -> Result<()> {
     let mut server = Server::start(places, &programs, port)?;
     progress::step(&format!("{address} shows the progress; Ctrl-C ends this"));
 
-    setup::ensure(places, &[Need::WasmTarget, Need::BindgenCli])?;
+    setup::ensure(places, page::NEEDS)?;
     if !args.release {
         server.update(&json!({ "step": "playground" }))?;
         progress::step(
             "the playground (about 3 minutes on two cores when nothing is compiled yet)",
         );
-        match build_preview(places, &programs) {
+        match page::build_preview(places, &programs) {
             Ok(()) => {
                 server.update(&json!({ "hasPreview": true }))?;
                 progress::step(&format!("the playground is ready at {address}"));
@@ -48,41 +44,22 @@ pub(crate) fn run(places: &Places, args: &Args) -> Result<()> {
     }
 
     server.update(&json!({ "step": "trunk" }))?;
-    let programs = setup::ensure(places, page::NEEDS)?.programs;
+    setup::ensure(places, &[Need::Trunk])?;
     let trunk_port = TcpListener::bind((Ipv4Addr::LOCALHOST, 0))
         .and_then(|listener| listener.local_addr())
         .context("find a free port for trunk")?
         .port();
     server.update(&json!({ "step": "site", "trunkPort": trunk_port }))?;
     progress::step("the other pages (about 2 minutes on two cores when nothing is compiled yet)");
-    let mut command = page::trunk(&programs, "serve", args.release);
+    // The hook needs the user's own PATH, on which it looks for a native wasm-opt.
+    let mut command = programs.command("trunk");
+    command.envs(std::env::var_os("PATH").map(|path| ("PATH", path)));
+    // A backtrace through trunk says nothing about an error in the page.
+    command.env("TRUNK_SKIP_VERSION_CHECK", "true").env("RUST_BACKTRACE", "0");
+    command.arg("serve").args(args.release.then_some("--release"));
     command.args(["--open=false", "--address=127.0.0.1", "--port", &trunk_port.to_string()]);
     command.arg("--disable-address-lookup=true");
     child::become_program(command.arg("--dist").arg(places.served()))
-}
-
-/// Compiles the modules as `web/index.html` tells trunk to, so that trunk reuses them.
-fn build_preview(places: &Places, programs: &Programs) -> Result<()> {
-    let folder = places.preview();
-    if folder.exists() {
-        fs::remove_dir_all(&folder).context("remove the earlier preview")?;
-    }
-    let build = ["build", "--package=highwater-web", "--profile=serve", "--target", WASM_TARGET];
-    child::run(programs.command("cargo").args(build))?;
-    for name in MODULES {
-        let module = places.target.join(format!("{WASM_TARGET}/serve/{name}.wasm"));
-        let options = ["--target=web", "--no-typescript", "--out-dir"];
-        child::run(programs.command("wasm-bindgen").args(options).arg(&folder).arg(module))?;
-    }
-    let catalogs = ["run", "--quiet", "--package=highwater-catalog", "--"];
-    child::run(programs.command("cargo").args(catalogs).arg(folder.join("words")))?;
-    let mut bundle = programs.command("tsx");
-    child::run(
-        bundle
-            .arg("tooling/build/preview.ts")
-            .current_dir(places.node())
-            .env("TRUNK_STAGING_DIR", folder),
-    )
 }
 
 /// `web/tooling/serve/main.ts`, which ends when this process does.

@@ -28,7 +28,7 @@ pub(crate) fn run(places: &Places, args: &Args) -> Result<()> {
     // A machine that lacks Node or a browser says so before anything is compiled.
     let needs = match suites[..] {
         [Suite::Native] => &[],
-        [.., Suite::EndToEnd] => Need::ALL,
+        [.., Suite::EndToEnd] => Need::FOR_TESTS,
         _ => &[Need::NodeTools],
     };
     let ready = setup::ensure(places, needs)?;
@@ -51,8 +51,7 @@ pub(crate) fn run(places: &Places, args: &Args) -> Result<()> {
             }
             Suite::Unit => node_tests(places, &ready, "unit", args),
             Suite::EndToEnd if args.no_build => node_tests(places, &ready, "browser", args),
-            Suite::EndToEnd => page::build_command(places, None)
-                .and_then(|mut build| child::run(build.env(ALL_TESTS.0, ALL_TESTS.1)))
+            Suite::EndToEnd => page::build(places, None, &[ALL_TESTS])
                 .and_then(|()| node_tests(places, &ready, "browser", args)),
         };
         summary.push(match &result {

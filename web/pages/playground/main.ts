@@ -1,4 +1,4 @@
-// The entry point of workbench.js. It replaces trunk's inline loader, which a Content Security Policy would block.
+// The entry point of workbench.js. It is a file of its own, because a Content Security Policy would block an inline script.
 
 import init, { mount } from "wasm:web";
 

@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { execFileSync, spawn } from "node:child_process";
 import { once } from "node:events";
-import { cpSync, mkdtempSync, readFileSync, rmSync } from "node:fs";
+import { mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { test } from "node:test";
@@ -58,8 +58,8 @@ test("the preview has a working playground without the site generator", async (t
   const folder = mkdtempSync(join(tmpdir(), "highwater-preview-"));
   t.after(() => rmSync(folder, { recursive: true }));
   // The release's modules stand in for those that the command compiles.
-  cpSync(join(process.env.HIGHWATER_CLI, "../../wasm-bindgen/release"), folder, { recursive: true });
-  const options = { cwd: new URL("../..", import.meta.url), env: { ...process.env, TRUNK_STAGING_DIR: folder } };
+  const modules = join(process.env.HIGHWATER_CLI, "../../modules/release");
+  const options = { cwd: new URL("../..", import.meta.url), env: { ...process.env, HIGHWATER_STAGING: folder, HIGHWATER_MODULES: modules } };
   execFileSync("cargo", ["run", "--quiet", "--package=highwater-catalog", "--", join(folder, "words")], options);
   execFileSync(process.execPath, ["node_modules/.bin/tsx", "tooling/build/preview.ts"], options);
   const headers = { "highwater-preview": "1" };

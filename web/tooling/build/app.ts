@@ -7,13 +7,14 @@ import { bundle } from "./bundle.ts";
 import { liquid } from "./liquid.ts";
 import { writePage } from "./page.ts";
 import type { Poster } from "./posters.ts";
-import { hash, read, staging, write } from "./site.ts";
+import { hash, modules, read, staging, write } from "./site.ts";
 
 /** `trunk serve` fills these in when it serves a page. */
 const TRUNK_PLACEHOLDERS = Object.fromEntries(["__TRUNK_ADDRESS__", "__TRUNK_WS_BASE__"].map((name) => [name, `{{${name}}}`]));
 
 /** Returns the build's id. */
 export async function writeApp(posters: Poster[] = []): Promise<string> {
+  cpSync(modules, staging, { recursive: true });
   cpSync("../static", staging, { recursive: true });
   cpSync("../scenarios", join(staging, "scenarios"), { recursive: true });
   const files = readdirSync(staging, { recursive: true, encoding: "utf8" });

@@ -1,4 +1,4 @@
-// Trunk's post_build hook: turns wasm-bindgen's output and the generated data into the finished site.
+// The last step of the build: turns wasm-bindgen's output and the generated data into the finished site.
 
 import { readdirSync, rmSync } from "node:fs";
 import { join } from "node:path";

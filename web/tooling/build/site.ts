@@ -1,13 +1,16 @@
-// The site that trunk is building.
+// The site that `cargo xtask` is building.
 
 import { createHash } from "node:crypto";
 import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 
-if (!process.env.TRUNK_STAGING_DIR) throw new Error("this is a hook of trunk: run `trunk build`");
+const { HIGHWATER_STAGING, HIGHWATER_MODULES, HIGHWATER_PROFILE } = process.env;
+if (!HIGHWATER_STAGING || !HIGHWATER_MODULES) throw new Error("this is a step of `cargo xtask build`: run that command");
 
-export const staging = process.env.TRUNK_STAGING_DIR;
-export const isRelease = process.env.TRUNK_PROFILE === "release";
+export const staging = HIGHWATER_STAGING;
+/** The folder with wasm-bindgen's output. */
+export const modules = HIGHWATER_MODULES;
+export const isRelease = HIGHWATER_PROFILE === "release";
 
 export const read = (name: string): Buffer => readFileSync(join(staging, name));
 

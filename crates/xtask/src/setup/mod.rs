@@ -28,7 +28,7 @@ pub(crate) enum Need {
     WasmTarget,
     /// wasm-bindgen, of exactly the version in Cargo.lock.
     BindgenCli,
-    /// What builds and serves the page.
+    /// The development server, which builds the site again after each edit.
     Trunk,
     /// esbuild, wasm-opt, and what the browser tests import.
     NodeTools,
@@ -39,9 +39,9 @@ pub(crate) enum Need {
 }
 
 impl Need {
-    /// Everything any task needs.
-    pub(crate) const ALL: &[Need] =
-        &[Need::WasmTarget, Need::BindgenCli, Need::Trunk, Need::NodeTools, Need::Browser];
+    /// What building the site and testing it need.
+    pub(crate) const FOR_TESTS: &[Need] =
+        &[Need::WasmTarget, Need::BindgenCli, Need::NodeTools, Need::Browser];
 }
 
 /// A machine on which what was asked for is in place.
@@ -70,7 +70,8 @@ pub(crate) fn ensure(places: &Places, needs: &[Need]) -> Result<Ready> {
     ensure_rust_tools(places, &programs, needs)?;
     // A native wasm-opt is faster than the Node package, which is compiled to WebAssembly.
     let installed = Programs::preferring_installed(places)?;
-    let is_usable = needs.contains(&Need::Trunk) && node::has_pinned_wasm_opt(places, &installed);
+    let is_usable =
+        needs.contains(&Need::BindgenCli) && node::has_pinned_wasm_opt(places, &installed);
     let programs = if is_usable { installed } else { programs };
     Ok(Ready { programs, browser })
 }

@@ -37,12 +37,12 @@ pub(super) fn ensure(places: &Places, programs: &Programs) -> Result<()> {
     child::run_quietly(programs.command("npm").arg("ci").current_dir(places.node()))
 }
 
-/// Whether `programs` finds the wasm-opt that Trunk.toml pins.
+/// Whether `programs` finds a wasm-opt with the version of the npm package `binaryen`.
 pub(super) fn has_pinned_wasm_opt(places: &Places, programs: &Programs) -> bool {
-    let config = fs::read_to_string(places.root.join("Trunk.toml")).unwrap_or_default();
+    let manifest = fs::read_to_string(places.node().join("package.json")).unwrap_or_default();
     let answer = programs.answer("wasm-opt", &["--version"]).unwrap_or_default();
     let version = answer.split_whitespace().nth(2);
-    version.is_some_and(|version| config.contains(&format!("wasm_opt = \"version_{version}\"")))
+    version.is_some_and(|version| manifest.contains(&format!("\"binaryen\": \"{version}.")))
 }
 
 /// `20` in `v20.20.2`.

@@ -38,7 +38,7 @@ pub(super) fn trunk() -> CargoTool {
         package: "trunk",
         version: TRUNK_VERSION.to_owned(),
         program: "trunk",
-        why: "builds and serves the page",
+        why: "serves the site, and builds it again after each edit",
         minutes: 4,
         options: &["--locked", "--no-default-features", "--features=rustls"],
     }
