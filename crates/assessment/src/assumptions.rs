@@ -193,9 +193,10 @@ fn directory_report(run: &Timeline) -> Option<Assumption> {
     run.events().find_map(|event| {
         let Fact::LeaderElected { partition, leader, .. } = event.fact else { return None };
         let position = run.position_of(event.id)?;
-        let unfenced = Fact::Unfenced { broker: leader };
+        let is_unfenced =
+            |fact: &Fact| matches!(*fact, Fact::Unfenced { broker } if broker == leader);
         if !replaced.contains(leader)
-            || run.events_at(position).iter().all(|other| other.fact != unfenced)
+            || !run.events_at(position).iter().any(|other| is_unfenced(&other.fact))
         {
             return None;
         }

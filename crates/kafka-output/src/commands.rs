@@ -170,9 +170,16 @@ fn elect(release: Release, (topic, number): (&str, usize), election: Election) -
 
 /// The command that writes a file with one partition, which can have further JSON members.
 fn write_file(file: &str, (topic, number): (&str, usize), members: &str) -> String {
-    let topic = serde_json::json!(topic);
-    let json = format!(
-        r#"{{"version":1,"partitions":[{{"topic":{topic},"partition":{number}{members}}}]}}"#
-    );
+    write_partitions(file, &[partition_entry(topic, number, members)])
+}
+
+/// The command that writes a file with these entries.
+fn write_partitions(file: &str, entries: &[String]) -> String {
+    let json = format!(r#"{{"version":1,"partitions":[{}]}}"#, entries.join(","));
     format!("echo {} > {file}", shell_quote(&json))
+}
+
+fn partition_entry(topic: &str, number: usize, members: &str) -> String {
+    let topic = serde_json::to_string(topic).unwrap_or_default();
+    format!(r#"{{"topic":{topic},"partition":{number}{members}}}"#)
 }

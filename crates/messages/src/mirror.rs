@@ -13,7 +13,7 @@ pub use crate::messages::mirror::*;
 /// A cluster's name within a sentence.
 #[must_use]
 pub fn site(lang: Lang, site: Site) -> String {
-    title(lang, site).to_lowercase()
+    title(lang, site).to_ascii_lowercase()
 }
 
 #[must_use]

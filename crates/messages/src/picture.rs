@@ -123,7 +123,7 @@ impl Locale {
     /// The nodes to which a broker's links are cut, if any.
     #[must_use]
     pub fn cut_links(&self, nodes: &[Node]) -> Option<String> {
-        let names = nodes.iter().map(|node| self.heading(*node).to_lowercase());
+        let names = nodes.iter().map(|node| self.heading(*node).to_ascii_lowercase());
         let names = &*names.reduce(|a, b| format!("{a}, {b}"))?;
         Some(text!(self, DiagramNoLink { names }))
     }
@@ -137,7 +137,7 @@ impl Locale {
     /// The name of a power button.
     #[must_use]
     pub fn power_button(&self, node: Node, is_up: bool) -> String {
-        let name = &*self.heading(node).to_lowercase();
+        let name = &*self.heading(node).to_ascii_lowercase();
         if is_up { text!(self, DiagramCrash { name }) } else { text!(self, DiagramStart { name }) }
     }
 

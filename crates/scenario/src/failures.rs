@@ -136,7 +136,7 @@ impl Failure {
     /// Never: a test parses every file.
     #[must_use]
     pub fn scenario(self) -> Scenario {
-        Scenario::parse(self.text()).expect("the playground's files are valid")
+        Scenario::parse(self.text()).unwrap_or_else(|_| panic!("{}.hw is invalid", self.name))
     }
 
     /// A scenario with the name and setup of `cluster`, and this script. Roles refer to the first partition.

@@ -1,8 +1,7 @@
 // The services that run in a worker, or on the page's thread where no worker can start.
 
-import initAnalysis, { AnswerService, installCatalog, SearchService } from "wasm:analysis";
-import initCluster, { ClusterService, installCatalog as installClusterCatalog } from "wasm:cluster";
-import initWeb, { playIncidents, sweep } from "wasm:web";
+import type { AnswerService, installCatalog } from "wasm:analysis";
+import type { ClusterService } from "wasm:cluster";
 
 import { fetchCatalog, fetchClusterCatalog } from "./assets.ts";
 
@@ -28,23 +27,35 @@ function withCatalog(service: AnswerService | ClusterService, install: typeof in
 /** On the page's thread, several services share one instance of each module. */
 const instances = new Map<unknown, Promise<unknown>>();
 
+/** Returns a module's script once its instance exists. A worker downloads only the script that it needs. */
+async function instantiate<T extends { default: (options: { module_or_path: WebAssembly.Module }) => Promise<unknown> }>(
+  download: Promise<T>,
+  module: WebAssembly.Module,
+): Promise<T> {
+  const script = await download;
+  if (!instances.has(script)) instances.set(script, script.default({ module_or_path: module }));
+  await instances.get(script);
+  return script;
+}
+
 export async function load(name: string, module: WebAssembly.Module): Promise<Service> {
-  const init = name === "cluster" ? initCluster : ["answers", "explorer"].includes(name) ? initAnalysis : initWeb;
-  if (!instances.has(init)) instances.set(init, init({ module_or_path: module }));
-  await instances.get(init);
   switch (name) {
-    case "answers":
-      return withCatalog(new AnswerService(), installCatalog, fetchCatalog);
+    case "answers": {
+      const analysis = await instantiate(import("wasm:analysis"), module);
+      return withCatalog(new analysis.AnswerService(), analysis.installCatalog, fetchCatalog);
+    }
     case "explorer": {
-      const service = new SearchService();
+      const service = new (await instantiate(import("wasm:analysis"), module)).SearchService();
       return { handle: (request) => service.handle(request), cancel: () => service.free() };
     }
     case "grid":
-      return { handle: sweep };
+      return { handle: (await instantiate(import("wasm:web"), module)).sweep };
     case "stress":
-      return { handle: playIncidents };
-    case "cluster":
-      return withCatalog(new ClusterService(), installClusterCatalog, fetchClusterCatalog);
+      return { handle: (await instantiate(import("wasm:web"), module)).playIncidents };
+    case "cluster": {
+      const cluster = await instantiate(import("wasm:cluster"), module);
+      return withCatalog(new cluster.ClusterService(), cluster.installCatalog, fetchClusterCatalog);
+    }
     default:
       throw new Error(`unknown service: ${name}`);
   }

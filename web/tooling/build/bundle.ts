@@ -53,6 +53,17 @@ export async function bundle(buildId: string): Promise<void> {
     format: "iife",
     entryPoints,
   });
+  const moduleScripts = (entryPoints: Record<string, string>, options: BuildOptions = {}) => build({
+    ...common,
+    ...options,
+    define,
+    plugins: [imports()],
+    // wasm-bindgen lists a snippet once for each function imported from it.
+    logOverride: { "duplicate-object-key": "silent" },
+    loader: { ".hw": "text" },
+    format: "esm",
+    entryPoints,
+  });
   await Promise.all([
     build({
       ...common,
@@ -61,19 +72,12 @@ export async function bundle(buildId: string): Promise<void> {
     build({ ...common, format: "iife", entryPoints: { site: "pages/shared/main.ts", embed: "elements/play/main.ts", "note-frame": "pages/write/note/frame.ts" } }),
     // It has to run in browsers that are too old for everything else.
     build({ ...common, define, target: "es5", entryPoints: ["pages/boot.js"] }),
-    build({
-      ...common,
-      define,
-      plugins: [imports()],
-      // wasm-bindgen lists a snippet once for each function imported from it.
-      logOverride: { "duplicate-object-key": "silent" },
-      loader: { ".hw": "text" },
-      format: "esm",
-      entryPoints: {
-        workbench: "pages/playground/main.ts", worker: "pages/worker/main.ts", services: "pages/worker/services.ts", search: "pages/search/main.ts",
-        write: "pages/write/main.ts", note: "pages/write/note/main.ts", "note-archive": "pages/write/note/archive.ts",
-      },
+    moduleScripts({
+      workbench: "pages/playground/main.ts", search: "pages/search/main.ts",
+      write: "pages/write/main.ts", note: "pages/write/note/main.ts", "note-archive": "pages/write/note/archive.ts",
     }),
+    moduleScripts({ worker: "pages/worker/main.ts" }, { splitting: true }),
+    moduleScripts({ services: "pages/worker/services.ts" }),
     classicScripts("player", { figure: "elements/figure/main.ts", "figure-page": "elements/figure/page.ts", offline: "elements/figure/offline.ts", share: "publish/share/main.ts", before: "pages/my-cluster/main.ts" }),
     // The editor's module contains the player, so its preview needs no second download.
     classicScripts("editor", { "write-figure": "elements/figure/main.ts" }),

@@ -91,8 +91,8 @@ pub(super) fn short_settings(
                 format!("{} {} {text}", mirror::site(lang, Site::Target), words::unclean(lang))
             }
             Setting::SyncGroupOffsets => format!("{} {text}", mirror::offset_sync(lang)),
-            Setting::LinkDelay => format!("{} {text} ms", mirror::delay(lang).to_lowercase()),
-            Setting::RemoteStorage => format!("{} {text}", tiers::title(lang).to_lowercase()),
+            Setting::LinkDelay => format!("{} {text} ms", mirror::delay(lang).to_ascii_lowercase()),
+            Setting::RemoteStorage => format!("{} {text}", tiers::title(lang).to_ascii_lowercase()),
             Setting::UncleanElection => format!("{} {text}", words::unclean(lang)),
             _ => format!("{}={text}", setting.row().name),
         }

@@ -144,7 +144,7 @@ fn status(diagram: &Diagram<'_>, broker: &BrokerView) -> Vec<String> {
     let lang = diagram.locale.lang;
     let mut notes = describe::process_notes(broker, lang);
     let Some(lane) = broker.lanes.first() else { return notes };
-    let role = describe::role(broker, lane, lang).to_lowercase();
+    let role = describe::role(broker, lane, lang).to_ascii_lowercase();
     match lane.role {
         _ if diagram.is_detailed => {}
         _ if broker.process != ProcessView::Running => notes.insert(0, role),
@@ -163,7 +163,7 @@ fn status(diagram: &Diagram<'_>, broker: &BrokerView) -> Vec<String> {
         RoleView::Asking(_) => notes.insert(0, Term::Truncating.text(lang)),
         RoleView::Leader | RoleView::StaleLeader => {
             notes.insert(0, role);
-            let epoch = format!("{} {}", Label::Epoch.text(lang).to_lowercase(), lane.epoch);
+            let epoch = format!("{} {}", Label::Epoch.text(lang).to_ascii_lowercase(), lane.epoch);
             notes.extend((!diagram.subject.omitted.epoch).then_some(epoch));
         }
         _ => notes.insert(0, role),

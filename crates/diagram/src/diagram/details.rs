@@ -59,7 +59,7 @@ pub(super) fn role(
     top: i32,
 ) -> Vec<Shape> {
     let (lang, broker, partition) = (canvas.diagram.locale.lang, lane.broker, lane.partition);
-    let role = describe::role(view, lane, lang).to_lowercase();
+    let role = describe::role(view, lane, lang).to_ascii_lowercase();
     let knows_epoch = view.process == ProcessView::Running
         && matches!(
             lane.role,

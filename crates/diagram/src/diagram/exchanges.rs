@@ -143,7 +143,7 @@ fn each_known_end(diagram: &Diagram<'_>, ends: &[(u8, Option<u32>)], lang: Lang)
         marks::known_ends(lang, Vec::from_iter(entries).join(", "))
     };
     vec![
-        list(&|id| diagram.locale.broker(id).to_lowercase()),
+        list(&|id| diagram.locale.broker(id).to_ascii_lowercase()),
         list(&|id| format!("b{}", diagram.locale.id(BrokerId(id)))),
     ]
 }

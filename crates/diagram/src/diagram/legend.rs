@@ -29,7 +29,7 @@ fn entries(generation: Generation, lang: Lang) -> Vec<(Vec<Shape>, String)> {
     let line = |y, shape| arrow(&[(SIGN.x, y), (SIGN.right(), y)], shape);
     let (x, bar) = (SIGN.centre().0, Box4 { y: -3, h: 6, ..SIGN });
     let mut entries = vec![
-        (vec![crown(SIGN.x + 4, 0, [Style::None; 2])], label(Label::Leader).to_lowercase()),
+        (vec![crown(SIGN.x + 4, 0, [Style::None; 2])], label(Label::Leader).to_ascii_lowercase()),
         (hues.collect(), label(Label::HueIsEpoch)),
         (record(Style::Committed, false), label(Label::Committed)),
         (record(Style::Uncommitted, false), label(Label::Uncommitted)),

@@ -126,7 +126,7 @@ pub(super) fn log(
         } else if is_deleted(canvas.diagram, lane, offset) {
             let lang = canvas.diagram.locale.lang;
             let (deleted, sign) = if canvas.diagram.is_remote(lane.partition, offset) {
-                (highwater_messages::tiers::storage_short(lang).to_lowercase(), "↓")
+                (highwater_messages::tiers::storage_short(lang).to_ascii_lowercase(), "↓")
             } else {
                 (Term::Deleted.text(lang), "–")
             };

@@ -166,7 +166,7 @@ impl Remark {
             Remark::EmptyLeader => (result::empty_leader(lang), None),
             Remark::DirOffline => (
                 hosts::dir_offline(lang),
-                Some(hosts::HostState::Offline.text(lang).to_lowercase()),
+                Some(hosts::HostState::Offline.text(lang).to_ascii_lowercase()),
             ),
             Remark::StillLeader => {
                 (hosts::still_listed_as_leader(lang), Some(hosts::still_leader(lang)))

@@ -2,9 +2,10 @@
 
 use highwater_engine::Cluster;
 use highwater_protocol::BrokerId;
-use serde_json::json;
 
-use super::{BOOTSTRAP_SERVER, execute, reassign_tool, release_of, shell_quote};
+use super::{
+    BOOTSTRAP_SERVER, execute, partition_entry, reassign_tool, release_of, write_partitions,
+};
 
 pub(super) fn add(cluster: &Cluster, id: BrokerId) -> String {
     let (id, start) = (cluster.node_ids().get(id), "kafka-server-start.sh server.properties");
@@ -20,15 +21,13 @@ pub(super) fn retire(cluster: &Cluster, id: BrokerId) -> Option<String> {
     let (ids, mut partitions, mut lines) = (cluster.node_ids(), Vec::new(), Vec::new());
     for (partition, replicas) in cluster.retirement_plan(id).ok()? {
         let (topic, number) = cluster.config().partition(partition)?;
-        let replicas: Vec<u32> = replicas.into_iter().map(|it| ids.get(it)).collect();
-        partitions
-            .push(json!({ "topic": &*topic.name, "partition": number, "replicas": replicas }));
+        let replicas = format!(r#","replicas":[{}]"#, ids.join(replicas));
+        partitions.push(partition_entry(&topic.name, number, &replicas));
     }
     if !partitions.is_empty() {
-        let plan = json!({ "version": 1, "partitions": partitions }).to_string();
         let tool = reassign_tool(release_of(cluster.kafka()), "plan.json");
         lines.extend([
-            format!("echo {} > plan.json", shell_quote(&plan)),
+            write_partitions("plan.json", &partitions),
             format!("{tool} {}", execute(cluster)?),
             format!("{tool} --verify"),
         ]);

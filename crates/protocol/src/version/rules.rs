@@ -50,7 +50,7 @@ macro_rules! rules {
             }
         }
 
-        const ROWS: &[Row] = &[$(Row { zookeeper: $zookeeper, kraft: $kraft, source: $source },)*];
+        static ROWS: &[Row] = &[$(Row { zookeeper: $zookeeper, kraft: $kraft, source: $source },)*];
 
         impl KafkaVersion {$(
             $(#[doc = $doc])*

@@ -54,7 +54,7 @@ pub(super) fn add_broker(cursor: &mut Cursor<'_>, names: &Names) -> Parsed<Comma
 fn draft(cursor: &mut Cursor<'_>) -> Parsed<TopicDraft> {
     let name = cursor.peek_word().map(|it| it.text);
     let ends = |word: &str, _: Option<&str>| {
-        Some(word) != name && (word == "in" || word.starts_with(char::is_uppercase))
+        Some(word) != name && (word == "in" || word.starts_with(|c: char| c.is_ascii_uppercase()))
     };
     cursor.up_to(ends, |cursor| topic::read(cursor.clone()).inspect(|_| cursor.skip_rest()))
 }

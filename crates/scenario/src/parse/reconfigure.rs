@@ -33,7 +33,9 @@ pub(super) fn alter_topic(cursor: &mut Cursor<'_>, names: &Names) -> Parsed<Comm
     _ = cursor.clone().choice(&known);
     let missing = cursor.unexpected(words(&known));
     let (mut settings, mut changes) = (Pairs::new(known), Vec::new());
-    let ends = |word: &str| matches!(word, "always" | "in") || word.starts_with(char::is_uppercase);
+    let ends = |word: &str| {
+        matches!(word, "always" | "in") || word.starts_with(|c: char| c.is_ascii_uppercase())
+    };
     while cursor.peek_word().is_some_and(|spot| !ends(spot.text))
         && let Some(setting) = settings.next(cursor)?
     {

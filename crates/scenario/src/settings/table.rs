@@ -65,7 +65,7 @@ macro_rules! settings {
             pub const ALL: &[Setting] = &[$(Setting::$name,)*];
         }
 
-        pub(super) const ROWS: &[Row] = &[$($row,)*];
+        pub(super) static ROWS: &[Row] = &[$($row,)*];
     };
 }
 

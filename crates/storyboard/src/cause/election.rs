@@ -198,7 +198,9 @@ pub(super) fn detection(
     broker: BrokerId,
     time: Millis,
 ) -> Option<Decision> {
-    let fencings = run.events().filter(|event| event.fact == Fact::Fenced { broker });
+    let fencings = run
+        .events()
+        .filter(|event| matches!(event.fact, Fact::Fenced { broker: fenced } if fenced == broker));
     let position = run.position_of(fencings.min_by_key(|event| event.at.abs_diff(time))?.id)?;
     let state = run.state_at(position);
     let timeout = state.config().timings.session_timeout;

@@ -93,8 +93,10 @@ pub(super) fn of_one_sided(run: &Timeline) -> Option<Decision> {
 pub(super) fn of_changed_one_sided(better: &Timeline, worse: &Timeline) -> Option<[Decision; 2]> {
     let dropped = of_one_sided(worse)?;
     let name = dropped.record.clone()?;
-    let relay = Fact::EventRelayed { name: name.clone(), partition: dropped.partition };
-    let position = better.position_of(better.events().rfind(|event| event.fact == relay)?.id)?;
+    let relay = better.events().rfind(|event| {
+        matches!(&event.fact, Fact::EventRelayed { name: own, partition } if *own == name && *partition == dropped.partition)
+    });
+    let position = better.position_of(relay?.id)?;
     Some([
         Decision::new(DecisionKind::Relayed, dropped.partition, position).with_record(&name),
         dropped,

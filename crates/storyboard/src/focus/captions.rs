@@ -12,7 +12,7 @@ impl Captions {
         Captions(
             texts
                 .flat_map(|(_, text)| [text.english(), text.korean()])
-                .map(str::to_lowercase)
+                .map(str::to_ascii_lowercase)
                 .collect(),
         )
     }

@@ -69,7 +69,7 @@ pub(super) fn draw(canvas: &Canvas<'_>, group: usize, row: Box4) -> Vec<Shape> {
     if diagram.is_map {
         names = vec![marks::group_lag(diagram.locale.lang)];
     } else if diagram.has_several_partitions() {
-        let lag = marks::group_lag(diagram.locale.lang).to_lowercase();
+        let lag = marks::group_lag(diagram.locale.lang).to_ascii_lowercase();
         names.splice(..0, Vec::from_iter(names.iter().map(|name| format!("{name} {lag}"))));
     }
     let name = Line::fit(&names, Style::Note, start - row.x - 10);

@@ -171,7 +171,7 @@ fn member(diagram: &Diagram<'_>, id: u8) -> Status {
         let line = match chip {
             Some((label, _)) => (vec![label.text(lang)], Style::None),
             None if has_failed => {
-                (vec![Label::Crashed.text(lang).to_lowercase()], diagram.outage_tone())
+                (vec![Label::Crashed.text(lang).to_ascii_lowercase()], diagram.outage_tone())
             }
             None => (vec![Label::Stopped.text(lang).to_owned()], Style::None),
         };
@@ -205,7 +205,7 @@ fn rebalance(diagram: &Diagram<'_>, id: u8) -> Vec<String> {
     match awaited[..] {
         _ if awaited.contains(&id) => vec![marks::not_rejoined(lang), general],
         [only] => {
-            let name = diagram.locale.heading(Node::Member(only)).to_lowercase();
+            let name = diagram.locale.heading(Node::Member(only)).to_ascii_lowercase();
             vec![marks::waits_for(lang, name), general]
         }
         _ => vec![general],

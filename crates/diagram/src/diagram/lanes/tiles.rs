@@ -47,7 +47,7 @@ pub(super) fn meaning(mark: &WorkMark, lang: Lang) -> String {
         Work::Skipped => marks::skipped(lang),
         Work::Filtered => marks::aborted(lang),
         Work::Failed(_) => marks::failed(lang),
-        Work::DeadLetter => marks::dead_letters(lang).to_lowercase(),
+        Work::DeadLetter => marks::dead_letters(lang).to_ascii_lowercase(),
         Work::Vanished(name) => marks::not_in_log(lang, name),
     }
 }

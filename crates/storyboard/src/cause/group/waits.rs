@@ -70,7 +70,7 @@ pub(in crate::cause) fn of_change(
     let answer = match kind {
         GroupDecision::AwaitedSession { member, .. } if config.is_static && !other.is_static => {
             let (_, start) =
-                spared.events().rfind(|(_, event)| event.fact == Fact::MemberStarted { member })?;
+                spared.events().rfind(|(_, event)| matches!(event.fact, Fact::MemberStarted { member: started } if started == member))?;
             spared.decided((member, start), GroupDecision::RejoinedAsStatic)?
         }
         GroupDecision::AwaitedSession { member, .. }
