@@ -136,7 +136,8 @@ pub struct Removal {
 /// Every batch, by number, and every removal.
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
 pub struct Ledger {
-    batches: Vec<Batch>,
+    /// A copy of the cluster shares the batches that don't change afterwards.
+    batches: Vec<Rc<Batch>>,
     by_name: BTreeMap<Rc<str>, BatchId>,
     /// Appended batches that no leader's high watermark has passed yet.
     uncommitted: Vec<BatchId>,
@@ -169,7 +170,7 @@ pub struct Ledger {
 impl Ledger {
     /// The batches, in order of production; preloaded ones first.
     pub fn batches(&self) -> impl Iterator<Item = (BatchId, &Batch)> {
-        self.batches.iter().enumerate().map(|(index, batch)| (BatchId(index as u16), batch))
+        self.batches.iter().enumerate().map(|(index, batch)| (BatchId(index as u16), &**batch))
     }
 
     /// How many batches there are.
@@ -204,7 +205,7 @@ impl Ledger {
     }
 
     pub(crate) fn batch_mut(&mut self, id: BatchId) -> &mut Batch {
-        &mut self.batches[usize::from(id.0)]
+        Rc::make_mut(&mut self.batches[usize::from(id.0)])
     }
 
     /// Records that the writer of a batch got a successful response.
@@ -388,7 +389,7 @@ impl Ledger {
             };
             let reached = batch.partition == partition && batch.appends.iter().any(is_below);
             if reached {
-                batch.committed_at = Some(now);
+                Rc::make_mut(batch).committed_at = Some(now);
             }
             !reached
         });
@@ -403,7 +404,7 @@ impl Ledger {
     ) -> BatchId {
         let id = BatchId(self.batches.len() as u16);
         self.by_name.insert(Rc::clone(&name), id);
-        self.batches.push(Batch {
+        self.batches.push(Rc::new(Batch {
             name,
             first: RecordId(self.records),
             count,
@@ -416,7 +417,7 @@ impl Ledger {
             acked_append: None,
             committed_at: None,
             lost_in: None,
-        });
+        }));
         self.records += count;
         id
     }

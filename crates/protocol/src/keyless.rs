@@ -58,7 +58,9 @@ impl Partitioner {
     pub fn divide(self, total: u64, intakes: &[Intake], batching: Batching) -> (Vec<u64>, u64) {
         let shares = |level| intakes.iter().map(move |intake| self.share(*intake, level, batching));
         let most = total << 20;
-        let level = least_where(most, &|level| shares(level).fold(0, u64::saturating_add) >= total);
+        let is_enough = |level| shares(level).fold(0, u64::saturating_add) >= total;
+        // Usually some partition has no limit, which shortens the search.
+        let level = least_where(if is_enough(total) { total } else { most }, &is_enough);
         let mut shares = Vec::from_iter(shares(level));
         // No partition takes the rest, so every queue grows. Without any leader, the producer uses all partitions.
         if level == most {

@@ -4,6 +4,8 @@ use std::rc::Rc;
 
 use highwater_engine::capacity::FastForward;
 use highwater_engine::mirror::Site;
+use highwater_protocol::node_ids::NodeIds;
+use highwater_protocol::produce::Acks;
 use highwater_scenario::model::Scenario;
 use highwater_scenario::{BranchId, Settings, Setup, Timeline, UserAction, failures};
 use highwater_storyboard::runs::Before;
@@ -60,6 +62,11 @@ pub(super) fn own_cluster(scenario: &Rc<Scenario>) -> Option<Rc<Scenario>> {
     scenario.is_own_cluster().then(|| Rc::clone(scenario))
 }
 
+/// A text that gives its brokers ids describes the user's cluster too. The failures would otherwise name other brokers.
+fn with_own_ids(run: &Timeline) -> Option<Rc<Scenario>> {
+    (*run.last().node_ids() != NodeIds::default()).then(|| Rc::new(run.model().as_own_cluster()))
+}
+
 /// The settings of a run without `fast.forward`, which only a link sets.
 pub(super) fn user_settings(run: &Timeline) -> Settings {
     run.settings().with_fast_forward(None)
@@ -78,7 +85,7 @@ impl Choices {
             branch: run.selected(),
             before: None,
             site: None,
-            cluster: own_cluster(run.model()),
+            cluster: own_cluster(run.model()).or_else(|| with_own_ids(run)),
             is_finding: false,
             is_made_by_hand: false,
             searched_from: None,
@@ -103,6 +110,20 @@ impl Choices {
             before.setup.scenario = Rc::clone(scenario);
         }
         Some(before)
+    }
+
+    /// The settings of a run of this scenario, with those that the scenario implies.
+    pub(super) fn explicit_settings(&self, run: &Timeline) -> Settings {
+        let settings = user_settings(run);
+        let shown = self.scenario.effective_settings(&settings.in_force(&self.scenario));
+        let acks = settings.acks().unwrap_or_else(|| run.acks());
+        shown
+            .with_acks(Some(acks).filter(|acks| *acks != Acks::All || shown.client().is_some()))
+            // The failures of the user's own cluster have its group.
+            .filter(|setting, _| {
+                !setting.is_of_group()
+                    || self.scenario.is_own_cluster() && settings.get(setting).is_some()
+            })
     }
 
     /// The present setup.

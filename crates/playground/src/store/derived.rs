@@ -8,8 +8,8 @@ use highwater_assessment::assessment::Assessment;
 use highwater_diagram::diagram::Subject;
 use highwater_protocol::lag::Millis;
 use highwater_scenario::failures::{Failure, HEALTHY};
-use highwater_scenario::history;
 use highwater_scenario::model::Scenario;
+use highwater_scenario::{Settings, history};
 use highwater_storyboard::faults::has_fault;
 use highwater_trials::comparison::{FailureId, FailureResults, FailureScenario};
 
@@ -27,6 +27,8 @@ pub struct Derived {
     pub assessment: Assessment,
     /// The time up to which the assessment counts. A live run goes on after that.
     pub assessed_until: Millis,
+    /// The settings of the run, with those that its scenario implies.
+    pub(super) explicit_settings: Settings,
     /// The run with the user's actions as a text, if it can be written as one.
     pub history: Option<Rc<str>>,
     /// Whether the runs were judged without any action. Waits that make two runs equally long are recorded afterwards.
@@ -99,6 +101,7 @@ impl Derived {
         Derived {
             assessment: runs.assessment(),
             assessed_until: run.last().now(),
+            explicit_settings: choices.explicit_settings(run),
             grid: previous.grid.showing(history.clone(), example),
             history,
             is_script_only: choices.actions.is_empty(),

@@ -4,13 +4,11 @@ use highwater_engine::Refusal;
 use highwater_engine::config::ClusterConfig;
 use highwater_messages::playground::Text;
 use highwater_protocol::KafkaVersion;
-use highwater_protocol::produce::Acks;
 use highwater_scenario::own_cluster::ClusterChange;
 use highwater_scenario::settings::{Kind, Setting};
 use highwater_scenario::{ScriptEnd, Settings, Setup, Timeline};
 use highwater_storyboard::runs::Before;
 
-use super::choices::user_settings;
 use super::{Choices, Notice, Source, Store};
 
 impl Store {
@@ -29,7 +27,7 @@ impl Store {
     /// The settings that the controls show, to carry over to another scenario.
     #[must_use]
     pub fn dial_settings(&self) -> Settings {
-        self.choices.searched_from.unwrap_or_else(|| self.explicit(&self.runs.now))
+        self.choices.searched_from.unwrap_or(self.derived.explicit_settings)
     }
 
     /// The same without those that a library scenario has brought, such as its old release.
@@ -49,7 +47,8 @@ impl Store {
     /// The controls' settings before the last change, unless that was taken back.
     pub(super) fn dial_settings_before(&self) -> Option<Settings> {
         let before = self.previous_run_of_cluster()?;
-        Some(self.explicit(before)).filter(|before| *before != self.dial_settings())
+        Some(self.choices.explicit_settings(before))
+            .filter(|before| *before != self.dial_settings())
     }
 
     /// Whether a setting's control belongs with the scenario: its author offers it, or the user has changed it. The
@@ -66,20 +65,6 @@ impl Store {
     #[must_use]
     pub fn last_set(&self) -> Option<Setting> {
         self.last_set
-    }
-
-    fn explicit(&self, run: &Timeline) -> Settings {
-        let settings = user_settings(run);
-        let shown =
-            self.choices.scenario.effective_settings(&settings.in_force(&self.choices.scenario));
-        let acks = settings.acks().unwrap_or_else(|| run.acks());
-        shown
-            .with_acks(Some(acks).filter(|acks| *acks != Acks::All || shown.client().is_some()))
-            // The failures of the user's own cluster have its group.
-            .filter(|setting, _| {
-                !setting.is_of_group()
-                    || self.choices.scenario.is_own_cluster() && settings.get(setting).is_some()
-            })
     }
 
     pub(super) fn set(&mut self, setting: Setting, value: Option<u32>) {

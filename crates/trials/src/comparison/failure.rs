@@ -1,13 +1,12 @@
 //! One of the playground's failures on a cluster.
 
-use std::collections::BTreeSet;
+use std::cell::RefCell;
 use std::rc::Rc;
 
 use highwater_assessment::assessment::Assessment;
 use highwater_messages::{Lang, tradeoffs};
 use highwater_protocol::control::RackId;
 use highwater_protocol::produce::Acks;
-use highwater_protocol::sorting::InsertAll;
 use highwater_scenario::failures::{Failure, FailureClass};
 use highwater_scenario::model::Scenario;
 use highwater_scenario::{Settings, Setup};
@@ -37,7 +36,12 @@ pub struct FailureScenario {
     pub scenario: Rc<Scenario>,
     /// Its text.
     pub text: Rc<str>,
+    /// The latest arguments of [`FailureScenario::settings`], with their results. A table asks for each many times.
+    known_settings: RefCell<Vec<(Settings, Settings)>>,
 }
+
+/// A page needs the settings of two columns, and those before the last change.
+const KNOWN_SETTINGS_MAX: usize = 4;
 
 impl FailureScenario {
     /// A failure on a user's cluster, or on that of its own file.
@@ -72,14 +76,17 @@ impl FailureScenario {
             title,
             scenario: Rc::new(scenario),
             text,
+            known_settings: RefCell::default(),
         }
     }
 
     /// The failure's title, which for a zone counts those of the cluster.
     #[must_use]
     pub fn title(&self, lang: Lang) -> String {
-        let racks = &self.scenario.config().racks;
-        match racks.iter().take(self.scenario.brokers().len()).insert_all::<BTreeSet<_>>().len() {
+        let config = self.scenario.config();
+        let used = &config.racks[..config.racks.len().min(self.scenario.brokers().len())];
+        let has_broker = |(_, name): &(RackId, &str)| used.iter().any(|rack| **rack == **name);
+        match config.distinct_racks().filter(has_broker).count() {
             _ if let Some(zone) = &self.id.zone => tradeoffs::zone_fails(lang, &**zone),
             1 if self.id.name == Failure::ZONE_LOST.name => tradeoffs::only_zone_lost(lang),
             count if self.id.name == Failure::ZONE_LOST.name && count != 2 => {
@@ -98,6 +105,17 @@ impl FailureScenario {
     /// These settings without those that the scenario has anyway, so that equal runs have equal settings.
     #[must_use]
     pub fn settings(&self, settings: &Settings) -> Settings {
+        let mut known = self.known_settings.borrow_mut();
+        if let Some((_, fewest)) = known.iter().find(|(asked, _)| asked == settings) {
+            return *fewest;
+        }
+        let fewest = self.fewest_settings(settings);
+        known.truncate(KNOWN_SETTINGS_MAX - 1);
+        known.insert(0, (*settings, fewest));
+        fewest
+    }
+
+    fn fewest_settings(&self, settings: &Settings) -> Settings {
         let mut fewest = settings.without_defaults(&self.scenario);
         // `without_defaults` has shortened any other choice of a version.
         if fewest.generation().is_some() {
