@@ -73,6 +73,8 @@ pub struct Assessment {
     pub(crate) ends_in_rebalance: bool,
     /// Whether a follower still copies a log, or a broker still recovers one.
     ends_in_copy: bool,
+    /// How many partitions the users' topics have.
+    pub partitions: u32,
     /// How many partitions were without writes; `None` if there is only one.
     stopped_partitions: Option<u32>,
     /// How the traffic chooses among several partitions.
@@ -210,6 +212,7 @@ impl Assessment {
             effects: Effects::of(active, &outcome),
             ends_in_rebalance: active.groups().any(|group| group.is_rebalancing()),
             ends_in_copy: active.has_follower_behind() || active.is_rebuilding(),
+            partitions: user_partitions(active).count() as u32,
             stopped_partitions: user_partitions(active)
                 .nth(1)
                 .map(|_| outage::stopped_partitions(&periods)),

@@ -55,14 +55,16 @@ catalogs!(
     "tradeoffs/"
 );
 
-/// The English files that only My cluster and the command line use. `cargo xtask tidy` keeps other pages from using them.
+/// The English files that only My cluster, the command line and the site's build use. `cargo xtask tidy` keeps other pages from using them.
 pub(crate) fn cluster_files() -> impl Iterator<Item = &'static str> {
-    const NAMES: [&str; 6] = [
+    const NAMES: [&str; 8] = [
         "before/en.txt",
         "checks/en.txt",
+        "cli/en.txt",
         "copies/en.txt",
         "files/en.txt",
         "logs/en.txt",
+        "site/en.txt",
         "snapshot/en.txt",
     ];
     FILES.iter().filter(|(name, _)| NAMES.contains(name)).map(|(_, text)| *text)

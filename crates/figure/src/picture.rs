@@ -88,7 +88,10 @@ pub(crate) fn align(takes: &mut [Take]) {
         takes.iter_mut().for_each(Take::show_replica_details);
     }
     for take in takes {
-        take.subject = subject.clone();
+        let mut own = subject.clone();
+        // The zones and the ids in a picture are those of its own run.
+        own.add_run(take.timeline().last(), std::iter::empty());
+        take.subject = own;
         if subject.focus.replicas == Replicas::Collapsed {
             take.set_scenes(take.division());
         }

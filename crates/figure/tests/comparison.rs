@@ -11,7 +11,7 @@ use highwater_figure::{ComparedTakes, Figure, Film, Palette, STYLE, Take};
 use highwater_messages::Lang;
 use highwater_scenario::model::Scenario;
 use highwater_scenario::settings::Setting;
-use highwater_scenario::{Settings, library};
+use highwater_scenario::{Settings, Setup, library};
 use highwater_test_support::{at_least, in_turn, sample};
 
 const POSITIONS: [&str; 15] = [
@@ -340,4 +340,25 @@ fn both_sides_keep_the_captions_of_the_first() {
         captions.contains(&"Before: Only the first side says this.".to_owned()),
         "{captions:?}"
     );
+}
+
+#[test]
+fn each_picture_has_the_zones_of_its_own_run() {
+    let scenario = |zones: &str| {
+        let cluster = format!(
+            "cluster brokers=4 kafka=4.4 broker.rack=a,b controllers=3 controller.rack={zones}"
+        );
+        let script = "traffic 1/s\nwait 3s\nstop rack:a power-cut\nwait 30s\n";
+        let text = format!(
+            "scenario mine\n{cluster}\nown-cluster\ntopic t rf=4 min.insync.replicas=2\n{script}"
+        );
+        Rc::new(Scenario::parse(&text).unwrap())
+    };
+    let mut figure = Figure::new(scenario("a,b,c"), Settings::NONE);
+    figure.compare_with(Some(Setup::new(&scenario("a,b,a"), Settings::NONE)));
+    let (scene, size) =
+        (figure.comparison().unwrap().result_scene, PictureSize { width: 900, height: 500 });
+    let picture = figure.picture((scene, usize::MAX), size, false, Lang::En);
+    let (before, now) = picture.split_once(r#"data-run="now""#).unwrap();
+    assert_eq!([before, now].map(|it| it.contains("zone c")), [false, true]);
 }

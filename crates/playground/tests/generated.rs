@@ -47,7 +47,15 @@ impl Generator {
     /// Changes one thing in the setup.
     pub(crate) fn change(&mut self) {
         let kind = self.random.rand_range(0..KINDS);
-        let change = self.change_of_kind(kind);
+        let change = match self.change_of_kind(kind) {
+            // Without a group the slider stands at 1, and a user can't move it there.
+            Intent::ChangeCluster(Change::Consumers(1))
+                if self.store.scenario().group().is_none() =>
+            {
+                Intent::ChangeCluster(Change::Consumers(2))
+            }
+            change => change,
+        };
         self.apply(change);
     }
 

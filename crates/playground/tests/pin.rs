@@ -6,10 +6,13 @@ use expect_test::expect_file;
 use highwater_assessment::{html, markdown};
 use highwater_messages::Lang::{En, Ko};
 use highwater_playground::intent::Intent;
-use highwater_playground::store::Store;
+use highwater_playground::store::{Store, Which};
 use highwater_protocol::node_ids::NodeIds;
 use highwater_scenario::failures::{Failure, HEALTHY};
+use highwater_scenario::link::{Link, OWN_TEXT};
+use highwater_scenario::model::Scenario;
 use highwater_scenario::own_cluster::{ClusterChange as Change, Load, SiteLayout};
+use highwater_scenario::{Settings, WrittenSetup};
 use highwater_trials::comparison::FailureId;
 use highwater_trials::table::Cell;
 
@@ -52,7 +55,7 @@ fn two_zones_stop_where_three_go_on() {
     let table = store.table();
     assert_eq!(
         table.main_differences(En)[0],
-        "A keeps writing when any zone fails. B stops if zone a fails."
+        "A recovers by itself when any zone fails. B stops if zone a fails."
     );
     assert_eq!(table.heading(1, En).zones, ["a ■■ ◆◆", "b ■■ ◆"]);
     assert_eq!(table.differing_and_alike().0[0].failure.id, zone("a"));
@@ -151,6 +154,110 @@ fn a_row_plays_in_both_setups() {
     for run in [store.before_run().unwrap(), store.timeline()] {
         assert!(run.model().to_string().contains("stop rack:b"));
     }
+}
+
+#[test]
+fn the_two_runs_of_a_row_have_the_names_of_their_columns() {
+    let names = |store: &Store| [Which::Before, Which::Now].map(|it| store.column_name(it));
+    let mut store = three_and_two_zones();
+    store.apply(Intent::WatchBoth(zone("a")));
+    assert_eq!(names(&store), [Some("A"), Some("B")]);
+    store.apply(Intent::ReferenceFailure(zone("a")));
+    store.apply(Intent::WatchBoth(zone("a")));
+    assert_eq!(names(&store), [Some("B"), Some("A")]);
+    store.apply(Intent::TogglePin);
+    assert_eq!(names(&store), [None, None]);
+}
+
+#[test]
+fn the_table_names_the_brokers_of_a_text_with_its_own_ids() {
+    let text = "scenario mine\ncluster brokers=101,205,1001 kafka=4.4\ntopic t rf=3 min.insync.replicas=2\nproduce m\n";
+    let link = Link { slug: OWN_TEXT.to_owned(), text: Some(text.into()), ..Link::default() };
+    let mut store = open(&link.write(), []);
+    fill_cells(&mut store);
+    let table = store.table();
+    let row = table.rows.iter().find(|row| row.failure.id.name == "first-two-disks-die").unwrap();
+    assert_eq!(table.line(row, En), "Writes stop until broker 101 or 205 returns.");
+}
+
+/// A user's own system, with six partitions.
+fn payments(brokers: &str, rate: u32) -> String {
+    let zones = "broker.rack=east,north,west controllers=3 controller.rack=east,north,west";
+    let topic = "topic payments partitions=6 rf=3 min.insync.replicas=2";
+    format!(
+        "scenario mine\ncluster kafka=4.4 brokers={brokers} {zones}\nown-cluster\n{topic}\ntraffic {rate}/s to payments\n"
+    )
+}
+
+fn compared_texts(first: &str, second: &str) -> Store {
+    let cluster = Some(Scenario::parse(first).unwrap().into());
+    let pinned = Some(WrittenSetup { settings: Settings::NONE, cluster });
+    let link =
+        Link { slug: OWN_TEXT.to_owned(), text: Some(second.into()), pinned, ..Link::default() };
+    let mut store = open(&link.write_whole(), []);
+    fill_cells(&mut store);
+    store
+}
+
+#[test]
+fn more_brokers_are_judged_by_large_differences_and_not_by_one_record() {
+    let [three, six] = ["101,102,103", "101,102,103,104,105,106"].map(|it| payments(it, 10_000));
+    let store = compared_texts(&three, &six);
+    let table = store.table();
+    assert_eq!(
+        table.main_differences(En)[1..],
+        [
+            "In “The leader crashes”, the application blocks with A, and not with B.",
+            "In “One down, two disks die”, A loses all of its records, and B only some."
+        ]
+    );
+    let differing = table.differing_and_alike().0;
+    let differs = |name| differing.iter().any(|row| row.failure.id.name == name);
+    assert_eq!(
+        ["first-two-disks-die", "power-cut", "zone-power-cut"].map(differs),
+        [true, false, false]
+    );
+    assert!(document(&store).contains("This affects 1 of the 6 partitions."));
+}
+
+#[test]
+fn an_intact_partition_is_not_headed_by_the_loss_of_another() {
+    let first =
+        [Change::Partitions(6), Change::Load(Some(Load::MEDIUM))].map(Intent::ChangeCluster);
+    let mut store = compared(&first, &[Intent::ChangeCluster(Change::Brokers(6))]);
+    let sentences = store.table().main_differences(En).join(" ");
+    assert!(sentences.contains("A loses all") && !sentences.contains("longer in B"), "{sentences}");
+    store.apply(Intent::WatchBoth("one-down-two-disks-die".into()));
+    store.apply(Intent::ToResult);
+    assert_eq!(store.heading(Which::Now).pop().unwrap().lead, "loss in another partition");
+}
+
+#[test]
+fn two_rates_of_records_are_two_setups() {
+    let [fast, slow] = [10_000, 1_000].map(|rate| payments("101,102,103", rate));
+    let mut store = compared_texts(&fast, &slow);
+    let text = document(&store);
+    assert!(text.contains("| A: 10,000/s | B: 1,000/s |"), "{text}");
+    assert!(text.contains("B: The producer writes 1,000 records a second to payments."), "{text}");
+    store.apply(Intent::WatchBoth("disk-dies".into()));
+    assert!(store.before_run().unwrap().model().to_string().contains("traffic 10000/s"));
+}
+
+#[test]
+fn a_shared_failure_has_its_own_title() {
+    let mut store = three_and_two_zones();
+    store.apply(Intent::WatchBoth(zone("a")));
+    let shared = Scenario::parse(&store.shared_text().unwrap()).unwrap();
+    assert_eq!([shared.title().english(), shared.title().korean()], ["Zone a fails", "존 a 장애"]);
+}
+
+#[test]
+fn a_higher_minimum_does_not_seem_to_wait_for_fewer_brokers() {
+    let store = compared(&[], &[set("min=3")]);
+    let table = store.table();
+    let row = table.rows.iter().find(|row| row.failure.id.name == "two-down-disk-dies").unwrap();
+    let line = table.line(row, En);
+    assert!(line.contains("(B) Writes stop until brokers 0, 1 and 2 return"), "{line}");
 }
 
 #[test]

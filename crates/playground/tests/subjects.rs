@@ -98,7 +98,7 @@ impl Picture<'_> {
         });
         check("reject(?:s|ed) RECORD", &|it| self.has_rejected(&state, it[0]));
         check(r"lost(?: without an error)? \(RECORD", &|it| self.shows_as_lost(it[0]));
-        check("RECORD lost", &|it| self.shows_as_lost(it[0]));
+        check("RECORD (?:is )?lost", &|it| self.shows_as_lost(it[0]));
         found
     }
 }
@@ -157,9 +157,13 @@ fn report(seed: u64, generator: &Generator, found: &[String]) -> Option<String> 
     (!found.is_empty()).then(|| format!("seed {seed}: {steps}\n  {}", found.join("\n  ")))
 }
 
+/// In these seeds, a sentence is about a broker without a replica, an offset commit, an old record of the traffic, or
+/// a lost record that a former leader still has.
+const RARE_SUBJECTS: [u64; 7] = [75, 134, 176, 214, 226, 242, 403];
+
 #[test]
 fn each_picture_shows_what_its_sentences_name() {
-    let failures = load_seeds(70).filter_map(|seed| {
+    let failures = load_seeds(70).chain(RARE_SUBJECTS).filter_map(|seed| {
         let mut generator = Generator::new(seed);
         let mut times = Vec::new();
         if generator.one_in(2) {

@@ -22,7 +22,7 @@ pub use sites::SiteLayout;
 
 use crate::failures::Failure;
 use crate::model::{ClusterSetup, Scenario};
-use crate::script::{OFFSETS_TOPIC, TopicSetup};
+use crate::script::{OFFSETS_TOPIC, Text, TopicSetup};
 use crate::settings::{Setting, Settings};
 
 /// The most partitions that the playground offers.
@@ -216,6 +216,12 @@ impl Scenario {
             (own.slug, own.title) = (SLUG.into(), Failure::NONE.scenario().title);
         }
         Scenario { is_own_cluster: true, contrast: None, ..own }
+    }
+
+    /// The same scenario under another title.
+    #[must_use]
+    pub fn with_title(self, title: Text) -> Scenario {
+        Scenario { title, ..self }
     }
 
     fn set_partitions(&mut self, count: usize) {

@@ -109,6 +109,7 @@ impl CellLabel {
         if run.outcome.lost > 0 {
             harms.retain(|harm| ![Measure::Lost, Measure::ConsumedRecordLost].contains(harm));
             sentences.push(match (run.lost_logs, run.amount(Measure::Lost)) {
+                (LostLogs::All, _) if run.partitions > 1 => words::cell_every_partition_lost(lang),
                 (LostLogs::All, _) => words::cell_everything_lost(lang),
                 (LostLogs::Some, _) => words::cell_partition_lost(lang),
                 _ if run.loses_without_ack => sentence(run.describe(Measure::Lost, lang)),
@@ -120,10 +121,7 @@ impl CellLabel {
                     words::cell_bytes_lost(lang, run.figure(Measure::Lost, lang))
                 }
             });
-            if run.lost_logs != LostLogs::None
-                && run.has_unclean_election
-                && !run.setup.topic.unclean
-            {
+            if blames_last_leader(run) {
                 sentences.push(words::last_leader_elected(lang));
             }
         }
@@ -146,6 +144,9 @@ impl CellLabel {
                 }
                 outages => words::cell_writes_stop(lang, outages.own_extent(&time, lang)),
             });
+            let stopped = run.number(Measure::StoppedPartitions);
+            sentences
+                .extend((stopped > 0).then(|| words::cell_stopped(lang, stopped, run.partitions)));
         }
         if let Some(WaitsFor::Zone { holds_majority, is_below_minimum, .. }) =
             run.writes.ending.repair()
@@ -193,6 +194,12 @@ impl CellLabel {
             self.details.push(detail);
         }
     }
+}
+
+/// Whether a whole log is lost to the election of the last leader, which Kafka holds even with unclean election off.
+#[must_use]
+pub fn blames_last_leader(run: &Assessment) -> bool {
+    run.lost_logs != LostLogs::None && run.has_unclean_election && !run.setup.topic.unclean
 }
 
 /// Whether a run that keeps its records takes much longer to copy them again than its writes stop.

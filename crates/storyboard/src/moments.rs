@@ -37,6 +37,8 @@ pub struct Moments {
     pub list: Vec<Moment>,
     /// The time at which a replay begins.
     pub start: Millis,
+    /// The brokers whose return the result names, in the runs before and now.
+    awaited: [BrokerSet; 2],
 }
 
 /// A time at which playback holds.
@@ -148,7 +150,8 @@ impl Moments {
             now: now.at_result(Which::Now, &result.now),
         });
         let records = [before, Some(now)].map(|it| Some(Rc::clone(&it?.write.as_ref()?.name)));
-        Moments { records, list, start: start.unwrap_or(0) }
+        let awaited = [before.unwrap_or(now), now].map(|it| result.awaited_brokers(it.run));
+        Moments { records, list, start: start.unwrap_or(0), awaited }
     }
 
     /// The brokers that the sentences about a run name. Its picture keeps their rows throughout.
@@ -156,7 +159,8 @@ impl Moments {
     pub fn named_brokers(&self, which: Which) -> BrokerSet {
         let statements =
             self.list.iter().filter_map(|it| it.of(which)).flat_map(|it| &it.statements);
-        statements.flat_map(|statement| statement.named_brokers().iter()).collect()
+        let named = statements.flat_map(|statement| statement.named_brokers().iter());
+        named.chain(self.awaited[which as usize].iter()).collect()
     }
 
     /// Whether a sentence names a consumer of a group.

@@ -13,13 +13,14 @@ mod writes;
 use std::rc::Rc;
 
 use highwater_assessment::assessment::{
-    Assessment, Details, Harm, Measure, RecordsResult, ResultLine, Status,
+    Assessment, Details, Harm, Measure, RecordsResult, ResultLine, Status, WaitsFor,
 };
 use highwater_assessment::changed::Change;
 use highwater_assessment::comparison::{Comparison, Length};
 use highwater_engine::pair::Clusters;
 use highwater_engine::{Category, Cluster, Fact, PartitionId};
 use highwater_messages::{Lang, Locale, result as words};
+use highwater_protocol::BrokerSet;
 use highwater_protocol::lag::Millis;
 use highwater_protocol::version::Rule;
 use highwater_scenario::{FrameCause, Setup, Timeline};
@@ -233,6 +234,22 @@ impl RunResult {
             Some(rule) => format!("{cause} {}", release::rule_sentence(rule, locale.lang)),
             None => cause,
         }
+    }
+
+    /// The brokers of a run that an outage of either side waits for.
+    pub(crate) fn awaited_brokers(&self, run: &Timeline) -> BrokerSet {
+        let mut awaited = BrokerSet::default();
+        for side in self.before().into_iter().chain([&self.now]) {
+            for outages in [side.assessment.writes, side.assessment.reads] {
+                if let Some(WaitsFor::Brokers { ids, .. }) =
+                    outages.waits_for.or(outages.ending.repair())
+                {
+                    let own = ids.into_iter().filter_map(|id| run.last().node_ids().find(id?));
+                    awaited = own.fold(awaited, BrokerSet::with);
+                }
+            }
+        }
+        awaited
     }
 
     pub(crate) fn main_measure(&self, side: &Side) -> Option<Measure> {

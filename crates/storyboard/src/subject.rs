@@ -5,7 +5,7 @@ use std::rc::Rc;
 use highwater_engine::PartitionId;
 use highwater_scenario::Timeline;
 
-use crate::cause::Cause;
+use crate::cause::{Cause, Decision};
 use crate::correspondence::same_partition;
 use crate::result::{MarkedRecord, Side};
 use crate::runs::Which;
@@ -28,6 +28,15 @@ impl Subject {
     }
 }
 
+/// A run's part of a cause, unless that is about an internal topic, which no picture draws.
+pub(crate) fn drawn_decision<'a>(
+    cause: &'a Cause,
+    which: Which,
+    run: &Timeline,
+) -> Option<&'a Decision> {
+    cause.decision(which).filter(|decision| !run.last().config().is_internal(decision.partition))
+}
+
 /// Gives each side of a result the subject of its cause. `partition` is that of the present run, if the cause has none.
 pub(crate) fn choose(
     sides: &mut [(Which, &Timeline, &mut Side)],
@@ -38,12 +47,12 @@ pub(crate) fn choose(
     let decided = sides
         .iter()
         .rev()
-        .find_map(|(which, run, _)| Some((*run, cause.decision(*which)?.partition)));
+        .find_map(|(which, run, _)| Some((*run, drawn_decision(cause, *which, run)?.partition)));
     let (chooser, partition) = decided.unwrap_or((now, partition));
     // Otherwise a record is only an example of the writes.
     let has_loss = sides.iter().any(|(.., side)| side.assessment.outcome.lost > 0);
     for (which, run, side) in sides {
-        let decision = cause.decision(*which);
+        let decision = drawn_decision(cause, *which, run);
         let partition =
             decision.map_or_else(|| same_partition(chooser, partition, run), |it| it.partition);
         let named = decision.filter(|it| {

@@ -113,7 +113,11 @@ impl<'a> Write<'a> {
 
     /// Whether the record is lost at the end of the run.
     pub(crate) fn is_lost(&self) -> bool {
-        self.run.last().is_lost(self.id, self.index)
+        self.is_lost_in(self.run.last())
+    }
+
+    pub(crate) fn is_lost_in(&self, state: &Cluster) -> bool {
+        state.is_lost(self.id, self.index)
     }
 
     /// The offsets at which leaders append the record, in the order of time.

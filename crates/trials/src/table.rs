@@ -5,7 +5,7 @@ mod document;
 mod heading;
 
 use highwater_assessment::assessment::{Assessment, Ending, Harm, LONG_OUTAGE_MS, Measure};
-use highwater_assessment::comparison::Comparison;
+use highwater_assessment::comparison::{Comparison, Tolerance};
 use highwater_messages::{Lang, tradeoffs as words};
 use highwater_protocol::sorting::SharedSort;
 use highwater_scenario::Settings;
@@ -67,7 +67,8 @@ impl Cell {
 impl Row<'_> {
     fn comparison(&self) -> Option<Comparison> {
         let [first, second] = &self.cells[..] else { return None };
-        Some(Comparison::new(first.result()?, second.result()?))
+        // Between two designs, a few records more or less only follow the moment of the fault.
+        Some(Comparison::with_tolerance(first.result()?, second.result()?, Tolerance::Quarter))
     }
 
     /// Whether one column lacks a copy for longer, and its cell says so.
@@ -76,10 +77,27 @@ impl Row<'_> {
         is_longer && self.cells.iter().filter_map(Cell::result).any(lacks_a_copy_for_long)
     }
 
+    /// Whether the application blocks in one column only.
+    fn blocks_only_one(&self) -> bool {
+        let runs = self.cells.iter().filter_map(Cell::result);
+        runs.filter(|run| run.harm(Measure::Blocked).is_some()).count() == 1
+    }
+
+    /// Whether more of the same number of partitions stop in one column.
+    fn stops_more_partitions(&self) -> bool {
+        self.comparison().is_some_and(|it| {
+            it.before.partitions == it.now.partitions && it.differs_in(Measure::StoppedPartitions)
+        })
+    }
+
     fn differs(&self) -> bool {
         let [first, second] = &self.cells[..] else { return false };
+        if self.cells.contains(&Cell::Pending) || first.label(Lang::En) == second.label(Lang::En) {
+            return false;
+        }
         match self.comparison() {
             _ if self.gravities().is_some_and(|[own, other]| own != other) => true,
+            _ if self.blocks_only_one() || self.stops_more_partitions() => true,
             // While both wait for a repair, the script decides how much fails.
             Some(comparison) if self.both_wait_for_repair() => {
                 let recovery = |run: &Assessment| match run.writes.ending {
@@ -99,10 +117,7 @@ impl Row<'_> {
                     .any(|it| it.harm.is_some() || it.measure == Measure::WithoutWrites)
                     || self.has_longer_copy()
             }
-            _ => {
-                !self.cells.contains(&Cell::Pending)
-                    && first.label(Lang::En) != second.label(Lang::En)
-            }
+            _ => true,
         }
     }
 }

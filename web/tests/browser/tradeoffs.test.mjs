@@ -63,7 +63,7 @@ test("two designs are copied as Markdown and as rich text, and their link opens 
   const { page } = await open(t);
   await page.context().grantPermissions(["clipboard-read", "clipboard-write"]);
   for (const id of ["design-three", "pin", "design-two"]) await click(page, id);
-  await shows(page, "tradeoff", "A keeps writing when any zone fails. B stops if zone a fails.");
+  await shows(page, "tradeoff", "A recovers by itself when any zone fails. B stops if zone a fails.");
   await shows(page, "reference-zone-power-cut-a", "Writes resume by themselves");
   await shows(page, "yours-zone-power-cut-a", "Writes stop until zone a returns.");
   await click(page, "copy-document");

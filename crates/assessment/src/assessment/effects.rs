@@ -76,7 +76,11 @@ impl Effects {
         let ledger = state.ledger();
         let names = |records: &SmallSet<RecordId>| {
             let label = |record: &RecordId| record_label(&ledger.record_name(*record));
-            Names::of(&mut records.iter().map(label))
+            // A record of the traffic has a name only in the picture, which can be far past it.
+            let is_traffic = |id: &RecordId| {
+                ledger.batch_of(*id).is_some_and(|(id, _)| ledger.batch(id).is_traffic())
+            };
+            Names::of(&mut records.iter().map(label)).filter(|_| !records.iter().any(is_traffic))
         };
         let amount = |records: &SmallSet<RecordId>| {
             let bytes = records.iter().map(|record| ledger.retained_size(*record));

@@ -44,6 +44,7 @@ impl Ending {
         let repaired = outages.iter().filter_map(|outage| {
             let waits = within(outage).filter_map(|(period, it)| Some((period, repair(it)?)));
             let (last, repair) = waits.clone().next_back()?;
+            let repair = waits.clone().rev().map(|(_, it)| it).fold(repair, Repair::with_earlier);
             let (waited, recovery) =
                 (waits.map(|(it, _)| it.end - it.start).sum(), outage.end - last.end);
             // A node that has returned needs some time. Otherwise something else has ended the outage.

@@ -1,7 +1,7 @@
 //! The names of what the clusters of two runs differ in, apart from their settings.
 
 use highwater_engine::idempotence::Idempotence;
-use highwater_messages::{Lang, capacity, menus as words};
+use highwater_messages::{Lang, capacity, grouped, menus as words};
 use highwater_scenario::Setup;
 use highwater_scenario::own_cluster::ClusterShape;
 
@@ -10,8 +10,17 @@ pub(super) fn differing(other: &Setup, own: &Setup, lang: Lang) -> Vec<String> {
     if other.scenario.has_cluster_of(&own.scenario) {
         return Vec::new();
     }
+    let rate = other_rate(other, own).map(|rate| format!("{}/s", grouped(rate.into())));
     let [other, own] = [other, own].map(|played| names(played, lang));
-    own.into_iter().filter(|name| !other.contains(name)).collect()
+    own.into_iter().filter(|name| !other.contains(name)).chain(rate).collect()
+}
+
+/// The records per second, if they differ. The playground raises them with the partitions, which then say enough.
+fn other_rate(other: &Setup, own: &Setup) -> Option<u32> {
+    let [other, own] = [other, own].map(|Setup { scenario, .. }| {
+        (ClusterShape::of(scenario).rate, scenario.topics().first().map(|topic| topic.partitions))
+    });
+    own.0.filter(|rate| other.0.is_some_and(|it| it != *rate) && own.1 == other.1)
 }
 
 /// The number of consumers is left out, since it is a setting too.

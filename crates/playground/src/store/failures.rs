@@ -4,15 +4,15 @@ use highwater_scenario::model::Scenario;
 use std::rc::Rc;
 
 use highwater_assessment::assessment::Assessment;
-use highwater_messages::tradeoffs as words;
+use highwater_messages::{Lang, tradeoffs as words};
 use highwater_scenario::failures::{Failure, HEALTHY};
 use highwater_scenario::link::{Link, OWN_TEXT};
-use highwater_scenario::{Settings, Setup};
+use highwater_scenario::{Settings, Setup, Text};
 use highwater_trials::comparison::{Column, FailureId, FailureResults, FailureScenario, baseline};
 use highwater_trials::table::{NAMES, Table};
 
-use super::Store;
 use super::choices::own_cluster;
+use super::{Store, Which};
 use crate::steps::Step;
 
 /// A setup that stays as it is while the user changes the present one.
@@ -51,6 +51,18 @@ impl Store {
         self.derived.failures().find(|failure| failure.id == id)
     }
 
+    /// The run as a text for figures and pictures. A failure on the user's cluster has the failure's title there.
+    #[must_use]
+    pub fn shared_text(&self) -> Option<Rc<str>> {
+        let is_untitled =
+            |it: &&FailureScenario| it.scenario.is_own_cluster() && it.id.name != HEALTHY;
+        let Some(failure) = self.shown_failure().filter(is_untitled) else {
+            return self.derived.history.clone();
+        };
+        let [ko, en] = [Lang::Ko, Lang::En].map(|lang| Some(failure.title(lang).into()));
+        Some(Scenario::clone(&failure.scenario).with_title(Text { ko, en }).to_string().into())
+    }
+
     /// The column of the table that has the present setup.
     #[must_use]
     pub fn own_column(&self) -> Column<'_> {
@@ -76,6 +88,16 @@ impl Store {
     #[must_use]
     pub fn edited_column(&self) -> usize {
         self.pinned.as_ref().map_or(0, |pinned| pinned.is_first.into())
+    }
+
+    /// The name that a run's setup has in the table, if the two runs are those of its columns.
+    #[must_use]
+    pub fn column_name(&self, which: Which) -> Option<&'static str> {
+        let (pinned, before) = (self.pinned.as_ref()?, self.before_setup()?);
+        let is_pinned = |it: &FailureScenario| it.setup(&pinned.settings).plays_like(&before);
+        let column =
+            if which == Which::Now { self.edited_column() } else { 1 - self.edited_column() };
+        pinned.failures.iter().any(is_pinned).then_some(NAMES[column])
     }
 
     /// The table of failures, with the results that are known.

@@ -79,6 +79,7 @@ fn holds(
         Statement::SendsAgain => of_write.any(|fact| matches!(fact, Fact::ProduceSent { attempt: 2.., .. })),
         Statement::IsOn(brokers) => copies? == brokers,
         Statement::OnlyOnStopped(brokers) => copies? == brokers && !brokers.iter().any(|broker| state.has_process(broker)),
+        Statement::LostDespiteCopy(brokers) => is_acked && copies? == brokers && state.leader(id).is_none_or(|leader| !brokers.contains(leader)),
         Statement::NoCopy => copies?.is_empty(),
         Statement::Unflushed => copies?.is_empty() && past().any(|fact| matches!(fact, Fact::Stopped { how: Stop::PowerCut, .. })),
         Statement::MissingFromLeader => is_acked && !copies?.contains(state.leader(id)?),

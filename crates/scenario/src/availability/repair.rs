@@ -51,6 +51,20 @@ impl Repair {
             stopped.iter().any(|id| missing_for_minimum(cluster, *id, acks, &is_away) > Some(0));
         Some(rack.map_or(repair, |rack| Repair::Rack { rack, holds_majority, is_below_minimum }))
     }
+
+    /// This repair, or an earlier one of the same outage that needed all of these brokers and more. Naming only the
+    /// broker that returns last would make the stricter setting look like the one that needs fewer.
+    #[must_use]
+    pub fn with_earlier(self, earlier: Repair) -> Repair {
+        match (self, earlier) {
+            (Repair::Brokers { down, .. }, Repair::Brokers { down: all, needed })
+                if needed == all.len() && down.minus(all).is_empty() =>
+            {
+                earlier
+            }
+            _ => self,
+        }
+    }
 }
 
 fn nodes(cluster: &Cluster) -> impl Iterator<Item = Node> {

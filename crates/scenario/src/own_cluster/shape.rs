@@ -24,6 +24,8 @@ pub struct ClusterShape {
     pub is_combined: bool,
     pub producer: ProducerSetup,
     pub load: Option<Load>,
+    /// The records per second with which the traffic starts, unless it is given in bytes.
+    pub rate: Option<u32>,
 }
 
 impl ClusterShape {
@@ -42,6 +44,7 @@ impl ClusterShape {
             is_combined: config.is_combined,
             producer: ProducerSetup::of(scenario),
             load: Load::of(scenario),
+            rate: scenario.record_rate(),
         }
     }
 }
@@ -57,6 +60,13 @@ impl Scenario {
             || (&self.config, &self.topics, self.placement, &self.kept_timings)
                 == (&other.config, &other.topics, other.placement, &other.kept_timings)
                 && ProducerSetup::of(self) == ProducerSetup::of(other)
+                // The traffic of a failure's own file is part of its script.
+                && (!(self.is_own_cluster && other.is_own_cluster) || self.record_rate() == other.record_rate())
+    }
+
+    fn record_rate(&self) -> Option<u32> {
+        let plan = self.script.iter().find_map(|it| it.action.command()?.traffic_plan())?;
+        plan.bytes.is_none().then_some(plan.traffic.rate)
     }
 
     /// This cluster and its clients with the faults of another. A failure of a zone hits the rack of the first replica, which

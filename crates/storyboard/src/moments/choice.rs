@@ -14,6 +14,7 @@ use crate::faults::{is_intervention, member_of, user_actions};
 use crate::moments::hop;
 use crate::result::RunResult;
 use crate::runs::Which;
+use crate::subject::drawn_decision;
 use crate::write::{Write, is_ack, is_append, is_rejection};
 
 /// The events of a moment lie in its period, and the picture shows the end of that.
@@ -43,7 +44,7 @@ pub(super) fn record<'a>(
     }
     let runs = [(Which::Now, now)].into_iter().chain(before.map(|run| (Which::Before, run)));
     let named = runs.filter_map(|(which, run)| {
-        let decision = result.cause.decision(which)?;
+        let decision = drawn_decision(&result.cause, which, run)?;
         Some((decision.kind, run, decision.record.as_ref()?))
     });
     // A rejected record stays in the picture of both runs, while the accepted ones move on.

@@ -278,9 +278,9 @@ impl<'a> Observer<'a> {
                 Some(Statement::TakesOver {
                     leader,
                     from,
-                    has_restarted: self
-                        .events(period)
-                        .any(|event| event.fact == Fact::Started { broker: leader }),
+                    has_restarted: self.events(period).any(
+                        |event| matches!(event.fact, Fact::Started { broker } if broker == leader),
+                    ),
                 })
             }
             _ => None,
@@ -300,7 +300,17 @@ impl<'a> Observer<'a> {
 
 fn of_event(event: &Event) -> Statement {
     let broker = match event.fact {
-        Fact::Slowed { broker, .. }
+        Fact::ShutdownStarted { broker }
+        | Fact::Stopped { broker, .. }
+        | Fact::Started { broker }
+        | Fact::Unregistered { broker }
+        | Fact::Flushed { broker }
+        | Fact::BrokerAdded { broker }
+        | Fact::RetirementStarted { broker }
+        | Fact::HaltedByLogDir { broker, .. }
+        | Fact::LogRecoveryStarted { broker, .. }
+        | Fact::CopyDeleted { broker, .. }
+        | Fact::Slowed { broker, .. }
         | Fact::DiskFilled { broker, .. }
         | Fact::HostChanged { broker, .. }
         | Fact::LogDirOffline { broker, .. } => Some(broker),
@@ -336,7 +346,11 @@ fn whereabouts(write: &Write<'_>, state: &Cluster, period: &Period) -> Option<St
             })
         }
         ProduceOutcome::Acked(_) if holders.iter().any(is_running) => {
-            Some(Statement::IsOn(holders))
+            Some(if write.is_lost_in(state) {
+                Statement::LostDespiteCopy(holders)
+            } else {
+                Statement::IsOn(holders)
+            })
         }
         ProduceOutcome::Acked(_) => Some(Statement::OnlyOnStopped(holders)),
     }

@@ -34,6 +34,8 @@ pub enum Statement {
     IsOn(BrokerSet),
     /// The same, and none of them is running.
     OnlyOnStopped(BrokerSet),
+    /// Only these brokers have the record, and they will truncate it to follow a leader that does not.
+    LostDespiteCopy(BrokerSet),
     NoCopy,
     /// A power cut has taken the last copy.
     Unflushed,
@@ -162,6 +164,9 @@ impl Statement {
             }
             Self::IsOn(holders) => words::is_on(lang, record, locale.broker_names(holders)),
             Self::OnlyOnStopped(_) => words::only_on_stopped(lang, record),
+            Self::LostDespiteCopy(holders) => {
+                words::lost_despite_copy(lang, record, locale.broker_names(holders))
+            }
             Self::NoCopy => words::no_copy(lang, record),
             Self::Unflushed => words::unflushed(lang, record),
             Self::MissingFromLeader => words::missing(lang, record),

@@ -6,7 +6,7 @@ use highwater_engine::capacity::Amount;
 use highwater_engine::obstacle::Obstacle;
 use highwater_engine::{Cluster, Node};
 use highwater_messages::playground::Text;
-use highwater_messages::{Lang, assessment, consumers, mirror, result as words};
+use highwater_messages::{Lang, assessment, consumers, mirror, result as words, tradeoffs};
 use highwater_protocol::produce::Acks;
 use highwater_scenario::Timeline;
 use highwater_scenario::availability::{OutageCause, Service};
@@ -14,6 +14,7 @@ use highwater_scenario::outcome::user_partitions;
 
 use super::{RunResult, Side};
 use crate::label::{CellLabel, short_harm};
+use crate::write::lost_records;
 
 impl RunResult {
     /// What stands above the pictures before and now while they show the result, given each run and its position.
@@ -35,7 +36,7 @@ impl RunResult {
         let are_states_typical = are_typical(&states, comparison);
         [0, 1].map(|run| {
             let state = are_states_typical.then(|| states[run].clone());
-            let records = sides[run].records_heading(comparison, lang);
+            let records = sides[run].records_heading(shown[run].0, comparison, lang);
             // A loss is shown at the moment of an election, when whether writes work says little.
             let writes = sides[run]
                 .writes_heading(comparison, lang)
@@ -105,12 +106,31 @@ impl Side {
         Some(ResultLine::short(Severity::Outage, short_harm(run, harm, lang)))
     }
 
-    fn records_heading(&self, comparison: &Comparison, lang: Lang) -> Option<ResultLine> {
+    /// Whether the run loses records, but none in the partition that its picture shows alone.
+    fn loses_only_elsewhere(&self, timeline: &Timeline) -> bool {
+        let (end, outcome) = (timeline.last(), &self.assessment.outcome);
+        let is_here = |record| {
+            let batch = end.ledger().batch_of(record).map(|(id, _)| end.ledger().batch(id));
+            batch.is_some_and(|batch| batch.partition == self.subject.partition)
+        };
+        outcome.lost > 0
+            && self.assessment.partitions > 1
+            && !outcome.has_failed_over()
+            && !lost_records(end, Measure::Lost).any(is_here)
+    }
+
+    fn records_heading(
+        &self,
+        timeline: &Timeline,
+        comparison: &Comparison,
+        lang: Lang,
+    ) -> Option<ResultLine> {
         let run = &self.assessment;
         let text = match &self.record {
             Some(record) if record.is_lost && run.amount(Measure::Lost) == Amount::Records(1) => {
                 words::record_lost(lang, &record.name)
             }
+            _ if self.loses_only_elsewhere(timeline) => tradeoffs::lost_elsewhere(lang),
             _ if run.harms_records() => CellLabel::of(run, lang).headline,
             _ if !run.keeps_records() || !comparison.differs_in(Measure::Lost) => return None,
             None if run.outcome.acknowledged == 0

@@ -3,7 +3,9 @@
 use highwater_assessment::assessment::{Assessment, Ending, Measure};
 use highwater_messages::{Lang, tradeoffs as words};
 use highwater_protocol::BrokerSet;
+use highwater_protocol::sorting::SharedSort;
 use highwater_scenario::failures::FailureClass;
+use highwater_scenario::outcome::LostLogs;
 
 use super::{Cell, Row, Table};
 use crate::comparison::is_overloaded;
@@ -31,6 +33,9 @@ impl Gravity {
 /// A failure that a design is expected to survive comes before a disaster, and within each a loss before an outage.
 type Importance = (bool, Gravity);
 
+/// A sentence about a failure, the worse column and the better one.
+type Wording<'a> = fn(Lang, String, &'a str, &'a str) -> String;
+
 impl Row<'_> {
     fn is_expected(&self) -> bool {
         self.failure.class == FailureClass::Everyday || self.failure.id.zone.is_some()
@@ -57,6 +62,34 @@ impl Row<'_> {
 
     pub(super) fn importance(&self) -> Option<Importance> {
         self.worse().map(|(_, gravity)| (self.is_expected(), gravity))
+    }
+
+    /// The sentence for what a column has more of: lost records, or else any other harm.
+    fn greater_amount<'a>(&self, worse: usize, is_loss: bool) -> Option<Wording<'a>> {
+        let comparison = self.comparison().filter(|it| it.not_comparable.is_none())?;
+        let (harms, run) = match worse {
+            0 => (comparison.gains(), &comparison.before),
+            _ => (comparison.costs(), &comparison.now),
+        };
+        if is_loss {
+            let is_total = run.lost_logs == LostLogs::All;
+            let wording: Wording<'a> = if is_total { words::loses_all } else { words::loses_more };
+            return harms.contains(&Measure::Lost).then_some(wording);
+        }
+        // Where both lose records, the one that has lost more has less to copy, and is back sooner.
+        if self.gravities() == Some([Gravity::Loss; 2]) {
+            return None;
+        }
+        if self.blocks_only_one() && harms.contains(&Measure::Blocked) {
+            return Some(words::only_one_blocks);
+        }
+        harms.into_iter().find_map(|harm| match harm {
+            Measure::WithoutWrites => Some(words::stops_longer as Wording<'a>),
+            Measure::StoppedPartitions if self.stops_more_partitions() => Some(words::stops_more),
+            Measure::Rejected if !self.both_wait_for_repair() => Some(words::fails_more),
+            Measure::WithFewerCopies if self.has_longer_copy() => Some(words::copies_longer),
+            _ => None,
+        })
     }
 }
 
@@ -101,7 +134,7 @@ impl Table<'_> {
         let others = reasons.iter().filter(|it| main.is_some_and(|main| main.worse != it.worse));
         let opposite = others.max_by_key(|reason| reason.importance);
         let lesser = [0, 1].into_iter().filter(|it| reasons.iter().all(|other| other.worse != *it));
-        let lesser = lesser.filter_map(|worse| self.greater_amount(worse, lang));
+        let lesser = lesser.flat_map(|worse| self.greater_amounts(worse, lang));
         let main = main.map_or_else(|| words::same_harms(lang), |it| it.sentence.clone());
         let opposite = opposite.map(|reason| reason.sentence.clone());
         let workload = (!first.has_workload_of(*second)).then(|| words::other_workload(lang));
@@ -109,20 +142,18 @@ impl Table<'_> {
         [main].into_iter().chain(others).chain(self.unused_brokers(lang)).collect()
     }
 
-    /// The most important row in which a column has more of a harm, or has it for longer.
-    fn greater_amount(&self, worse: usize, lang: Lang) -> Option<String> {
-        self.differing_and_alike().0.into_iter().find_map(|row| {
-            let comparison = row.comparison().filter(|it| it.not_comparable.is_none())?;
-            let harms = if worse == 1 { comparison.costs() } else { comparison.gains() };
-            let text = harms.into_iter().find_map(|harm| match harm {
-                Measure::Lost => Some(words::loses_more as fn(_, _, _, _) -> _),
-                Measure::WithoutWrites => Some(words::stops_longer),
-                Measure::Rejected if !row.both_wait_for_repair() => Some(words::fails_more),
-                Measure::WithFewerCopies if row.has_longer_copy() => Some(words::copies_longer),
-                _ => None,
-            })?;
-            Some(text(lang, row.failure.title(lang), self.name(worse), self.name(1 - worse)))
-        })
+    /// Where a column has a harm for longer or in more places, and where it loses more records. A failure that a design
+    /// is expected to survive comes first.
+    fn greater_amounts(&self, worse: usize, lang: Lang) -> Vec<String> {
+        let mut rows = self.differing_and_alike().0;
+        rows.sort_shared_by_key(|row| !row.is_expected());
+        let first = |is_loss: bool| {
+            rows.iter().find_map(|row| {
+                let wording = row.greater_amount(worse, is_loss)?;
+                Some(wording(lang, row.failure.title(lang), self.name(worse), self.name(1 - worse)))
+            })
+        };
+        [false, true].into_iter().filter_map(first).collect()
     }
 
     /// More brokers make no difference while they have no replicas.

@@ -2,13 +2,15 @@
 
 use highwater_assessment::assessment::short_duration;
 use highwater_assessment::{Answer, Block, Line, Piece, Row, assumptions, clients};
-use highwater_messages::{Lang, menus, step, tradeoffs as words};
+use highwater_messages::capacity::{size, speed};
+use highwater_messages::{Lang, grouped, menus, step, tradeoffs as words};
 use highwater_scenario::failures::HEALTHY;
 use highwater_scenario::link::{Link, OWN_TEXT};
 use highwater_scenario::own_cluster::{ClusterShape, Load};
 use highwater_scenario::{Setup, Timeline};
+use highwater_storyboard::label::blames_last_leader;
 
-use super::{Table, alike_summary};
+use super::{Cell, Table, alike_summary};
 
 impl Table<'_> {
     /// The link that opens the table, with the first column pinned.
@@ -78,6 +80,8 @@ impl Table<'_> {
     fn assumptions(&self, has_zones: bool, lang: Lang) -> Vec<String> {
         let mut all = vec![words::assume_simulated(lang), words::assume_repairs(lang)];
         all.push(if has_zones { words::assume_zones(lang) } else { words::assume_two_zones(lang) });
+        let mut runs = self.rows.iter().flat_map(|row| &row.cells).filter_map(Cell::result);
+        all.extend(runs.any(blames_last_leader).then(|| words::assume_disk_report(lang)));
         all.push(words::latency_note(lang));
         let own = Vec::from_iter(self.columns.iter().map(|(_, it)| of_setup(it.setup(), lang)));
         let is_shared = |sentence: &&String| own.iter().all(|others| others.contains(sentence));
@@ -94,6 +98,10 @@ impl Table<'_> {
 fn of_setup(Setup { scenario, settings }: Setup, lang: Lang) -> Vec<String> {
     let (shape, load) = (ClusterShape::of(&scenario), Load::of(&scenario));
     let partitions = scenario.topics().first().map_or(0, |topic| topic.partitions);
+    let topic = scenario.topics().first().map(|topic| &*topic.name);
+    let traffic = topic.zip(shape.rate).filter(|(_, rate)| *rate > 1);
+    let traffic =
+        traffic.map(|(topic, rate)| words::assume_traffic(lang, topic, grouped(rate.into())));
     let Ok(run) = Timeline::run(scenario, settings) else { return Vec::new() };
     let state = run.last_clusters().source();
     let cluster = [
@@ -113,12 +121,11 @@ fn of_setup(Setup { scenario, settings }: Setup, lang: Lang) -> Vec<String> {
         },
     ];
     let load = load.map(|load| {
-        use highwater_messages::capacity::{size, speed};
         words::assume_load(lang, size(load.size), speed(load.write_rate), speed(load.copy_speed))
     });
     let release = format!("Kafka {}", state.kafka().label());
     let timeout = short_duration(lang, state.config().timings.session_timeout);
     let cluster = words::assume_cluster(lang, release, step::list(lang, &cluster), timeout);
     let of_run = [clients::paragraph(&run, lang), assumptions::paragraph(&run, lang)];
-    [Some(cluster), load].into_iter().chain(of_run).flatten().collect()
+    [Some(cluster), load, traffic].into_iter().chain(of_run).flatten().collect()
 }

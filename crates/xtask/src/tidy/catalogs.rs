@@ -4,12 +4,14 @@ use super::TidyFinding;
 use super::code::is_word;
 
 /// The modules of `highwater_messages` whose files `cluster_files` in `highwater_catalog` lists.
-const MODULES: [&str; 6] = ["before", "checks", "copies", "files", "logs", "snapshot"];
+const MODULES: [&str; 8] =
+    ["before", "checks", "cli", "copies", "files", "logs", "site", "snapshot"];
 
 /// The code that has the whole catalog.
-const USERS: [&str; 6] = [
+const USERS: [&str; 7] = [
     "crates/cluster-check/",
     "crates/cli/",
+    "crates/lab/",
     "crates/site-data/",
     "crates/snapshot/",
     "web/wasm/src/cluster",

@@ -33,10 +33,11 @@ struct SharedRun<'a> {
 }
 
 pub(super) fn open(store: &Store, on: &Callback<Intent>) {
+    let text = store.shared_text();
     let run = SharedRun {
         lang: store.lang.tag(),
         title: store.title(),
-        text: store.derived().history.as_deref(),
+        text: text.as_deref(),
         settings: store.timeline().settings().write(),
         before: store.link().before.map(|it| it.write()),
         position: store.position(),

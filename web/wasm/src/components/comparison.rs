@@ -30,11 +30,9 @@ pub(crate) fn FailureTable(ui: &Ui) -> Html {
         None => Vec::new(),
     };
     let caveats = comparison.iter().flat_map(|it| caveats::of_table(it, lang));
-    let (scenario, state) = (store.scenario(), store.timeline().last());
-    let is_plain = state.partitions().count() == 1
-        && state.voters().is_empty()
-        && *state.node_ids() == NodeIds::default();
-    let is_other_cluster = !scenario.is_own_cluster() && !is_plain;
+    let state = store.timeline().last();
+    let is_plain = state.partitions().count() == 1 && state.voters().is_empty();
+    let is_other_cluster = !store.compared_failures()[0].scenario.is_own_cluster() && !is_plain;
     let has_zones = table.rows.iter().any(|row| row.failure.id.zone.is_some());
     html! {
         <section class="grid failures" data-testid="failure-table" aria-busy={(!table.is_complete()).to_string()}>

@@ -57,15 +57,21 @@ fn Sentence(RunProps { ui, which }: &RunProps) -> Html {
 #[component]
 fn Heading(RunProps { ui, which }: &RunProps) -> Html {
     let (store, lang) = (ui.store(), ui.lang);
-    let names = use_memo((store.run(), lang), |_| {
-        store.change().map(|it| it.settings(lang)).unwrap_or_default()
+    let title = use_memo((store.run(), store.is_pinned(), lang), |_| {
+        let side = if *which == Which::Before { words::before(lang) } else { words::now(lang) };
+        let side = match store.column_name(*which) {
+            Some(column) => format!("{side} ({column})"),
+            None => side,
+        };
+        let settings = store.change().map(|it| it.settings(lang)).unwrap_or_default();
+        (side, settings[*which as usize].clone())
     });
-    let settings = &names[*which as usize];
+    let (side, settings) = &*title;
     let verdicts = store.heading(*which);
     html! {
         <div class="run-heading" data-testid={test_id(*which, "heading")}>
             <h2 title={settings.clone()}>
-                <span>{ if *which == Which::Before { words::before(lang) } else { words::now(lang) } }</span>{ " " }{ settings }
+                <span>{ side }</span>{ " " }{ settings }
             </h2>
             for line in &verdicts { <b class={severity_class(line.severity)}>{ &line.lead }</b> }
             if *which == Which::Before {
