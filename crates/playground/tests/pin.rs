@@ -217,7 +217,11 @@ fn more_brokers_are_judged_by_large_differences_and_not_by_one_record() {
         ["first-two-disks-die", "power-cut", "zone-power-cut"].map(differs),
         [true, false, false]
     );
-    assert!(document(&store).contains("This affects 1 of the 6 partitions."));
+    let text = document(&store);
+    assert!(
+        text.contains("This affects 1 of the 6 partitions.") && text.contains("have no keys"),
+        "{text}"
+    );
 }
 
 #[test]

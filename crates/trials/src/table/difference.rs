@@ -1,11 +1,12 @@
 //! The main difference between two setups, and what the other one has in its favour.
 
 use highwater_assessment::assessment::{Assessment, Ending, Measure};
-use highwater_messages::{Lang, tradeoffs as words};
+use highwater_messages::{Lang, step, tradeoffs as words};
 use highwater_protocol::BrokerSet;
 use highwater_protocol::sorting::SharedSort;
 use highwater_scenario::failures::FailureClass;
 use highwater_scenario::outcome::LostLogs;
+use highwater_storyboard::label::blames_last_leader;
 
 use super::{Cell, Row, Table};
 use crate::comparison::is_overloaded;
@@ -67,18 +68,27 @@ impl Row<'_> {
     /// The sentence for what a column has more of: lost records, or else any other harm.
     fn greater_amount<'a>(&self, worse: usize, is_loss: bool) -> Option<Wording<'a>> {
         let comparison = self.comparison().filter(|it| it.not_comparable.is_none())?;
-        let (harms, run) = match worse {
-            0 => (comparison.gains(), &comparison.before),
-            _ => (comparison.costs(), &comparison.now),
+        let (harms, run, other) = match worse {
+            0 => (comparison.gains(), &comparison.before, &comparison.now),
+            _ => (comparison.costs(), &comparison.now, &comparison.before),
         };
         if is_loss {
-            let is_total = run.lost_logs == LostLogs::All;
-            let wording: Wording<'a> = if is_total { words::loses_all } else { words::loses_more };
+            let wording: Wording<'a> = match run.lost_logs {
+                LostLogs::All if blames_last_leader(run) && !blames_last_leader(other) => {
+                    words::may_lose_all
+                }
+                LostLogs::All => words::loses_all,
+                LostLogs::Some | LostLogs::None => words::loses_more,
+            };
             return harms.contains(&Measure::Lost).then_some(wording);
         }
         // Where both lose records, the one that has lost more has less to copy, and is back sooner.
         if self.gravities() == Some([Gravity::Loss; 2]) {
             return None;
+        }
+        // What the other column gains by losing records is no advantage.
+        if other.outcome.lost > 0 {
+            return harms.contains(&Measure::WithoutWrites).then_some(words::waits_instead);
         }
         if self.blocks_only_one() && harms.contains(&Measure::Blocked) {
             return Some(words::only_one_blocks);
@@ -116,18 +126,7 @@ impl Table<'_> {
             return unusable;
         }
         let (of_zones, shared) = self.of_zones(lang);
-        let rows = self.rows.iter().filter(|row| row.failure.id.zone.is_none());
-        let of_rows = rows.filter_map(|row| {
-            let (worse, gravity) = row.worse()?;
-            let text = if gravity == Gravity::Loss {
-                words::only_one_loses
-            } else {
-                words::only_one_stops
-            };
-            let sentence =
-                text(lang, row.failure.title(lang), self.name(worse), self.name(1 - worse));
-            Some(Reason { worse, importance: row.importance()?, sentence })
-        });
+        let of_rows = self.rows.iter().filter_map(|row| self.reason(row, lang));
         // Of equally important reasons, `max_by_key` takes the last.
         let reasons = Vec::from_iter(of_rows.rev().chain(of_zones));
         let main = reasons.iter().max_by_key(|reason| reason.importance);
@@ -135,11 +134,36 @@ impl Table<'_> {
         let opposite = others.max_by_key(|reason| reason.importance);
         let lesser = [0, 1].into_iter().filter(|it| reasons.iter().all(|other| other.worse != *it));
         let lesser = lesser.flat_map(|worse| self.greater_amounts(worse, lang));
+        let is_main_expected = main.is_some_and(|reason| reason.importance.0);
         let main = main.map_or_else(|| words::same_harms(lang), |it| it.sentence.clone());
-        let opposite = opposite.map(|reason| reason.sentence.clone());
+        let opposite = opposite.map(|reason| match reason.importance {
+            (false, _) if is_main_expected => {
+                format!("{} {}", reason.sentence, words::needs_disaster(lang))
+            }
+            _ => reason.sentence.clone(),
+        });
         let workload = (!first.has_workload_of(*second)).then(|| words::other_workload(lang));
         let others = opposite.into_iter().chain(lesser).chain(shared).chain(workload);
         [main].into_iter().chain(others).chain(self.unused_brokers(lang)).collect()
+    }
+
+    /// The reason that a row gives, with the other failures that are as important and give the same one.
+    fn reason(&self, row: &Row<'_>, lang: Lang) -> Option<Reason> {
+        let rank = |row: &Row<'_>| {
+            row.failure.id.zone.is_none().then_some((row.worse()?.0, row.importance()?))
+        };
+        let (worse, importance @ (_, gravity)) = rank(row)?;
+        let text =
+            if gravity == Gravity::Loss { words::only_one_loses } else { words::only_one_stops };
+        let mut sentence =
+            text(lang, row.failure.title(lang), self.name(worse), self.name(1 - worse));
+        let others =
+            self.rows.iter().filter(|it| it.failure.id != row.failure.id && rank(it) == rank(row));
+        let titles = Vec::from_iter(others.map(|it| format!("“{}”", it.failure.title(lang))));
+        if !titles.is_empty() {
+            sentence = format!("{sentence} {}", words::also_in(lang, step::list(lang, &titles)));
+        }
+        Some(Reason { worse, importance, sentence })
     }
 
     /// Where a column has a harm for longer or in more places, and where it loses more records. A failure that a design

@@ -1,6 +1,6 @@
 //! The comparison of two setups as a document that stands alone.
 
-use highwater_assessment::assessment::short_duration;
+use highwater_assessment::assessment::{Assessment, Measure, short_duration};
 use highwater_assessment::{Answer, Block, Line, Piece, Row, assumptions, clients};
 use highwater_messages::capacity::{size, speed};
 use highwater_messages::{Lang, grouped, menus, step, tradeoffs as words};
@@ -80,9 +80,18 @@ impl Table<'_> {
     fn assumptions(&self, has_zones: bool, lang: Lang) -> Vec<String> {
         let mut all = vec![words::assume_simulated(lang), words::assume_repairs(lang)];
         all.push(if has_zones { words::assume_zones(lang) } else { words::assume_two_zones(lang) });
-        let mut runs = self.rows.iter().flat_map(|row| &row.cells).filter_map(Cell::result);
-        all.extend(runs.any(blames_last_leader).then(|| words::assume_disk_report(lang)));
-        all.push(words::latency_note(lang));
+        let has_run = |is_meant: fn(&Assessment) -> bool| {
+            self.rows.iter().flat_map(|row| &row.cells).filter_map(Cell::result).any(is_meant)
+        };
+        if has_run(blames_last_leader) {
+            all.push(words::assume_disk_report(lang));
+        }
+        if has_run(|run| Measure::Keys.of(run).is_some_and(|keys| keys.number == 0)) {
+            all.push(words::assume_no_keys(lang));
+        }
+        if !has_run(|run| run.outcome.bytes.is_some()) {
+            all.push(words::latency_note(lang));
+        }
         let own = Vec::from_iter(self.columns.iter().map(|(_, it)| of_setup(it.setup(), lang)));
         let is_shared = |sentence: &&String| own.iter().all(|others| others.contains(sentence));
         for ((name, _), sentences) in self.columns.iter().zip(&own) {
