@@ -74,6 +74,7 @@ impl Row<'_> {
         };
         if is_loss {
             let wording: Wording<'a> = match run.lost_logs {
+                _ if other.outcome.lost == 0 => words::only_one_loses,
                 LostLogs::All if blames_last_leader(run) && !blames_last_leader(other) => {
                     words::may_lose_all
                 }
