@@ -27,8 +27,8 @@ impl App {
         if store.is_idle() {
             store.prepare_neighbour();
         }
-        // The browser handles input between two parts of a position.
-        let goes_on = store.is_idle() && store.is_preparing_neighbour();
+        // The browser handles input between two parts.
+        let goes_on = store.is_idle();
         drop(store);
         self.wait(ctx, if goes_on { 0 } else { IDLE_MS });
     }
