@@ -53,7 +53,7 @@ fn one_producer_writes_one_batch_for_each_commit() {
     assert_eq!(Assessment::of(&assumed).status(), Status::Clear);
     assert_eq!(
         clients::paragraph(&assumed, Lang::En).unwrap(),
-        "The producer is Java 4.4, with acks=all. The traffic is assumed to have producers=1 batch.size=128KiB."
+        "The producer uses the Java 4.4 client, with acks=all. The traffic is assumed to have producers=1 batch.size=128KiB."
     );
 }
 

@@ -139,13 +139,13 @@ fn the_results_of_applications_name_their_records() {
         Gain: no record is processed twice (before: m0 and m1). Cost: m2 is never processed.
         이점: 중복 처리 없음(이전: m0, m1). 대가: m2 처리 누락.
         Gain: no record is processed twice (before: m0 and m1). Cost: none in this failure.
-        이점: 중복 처리 없음(이전: m0, m1). 대가: 이 장애에서는 없음.
+        이점: 중복 처리 없음(이전: m0, m1). 대가: 이 장애에서는 없습니다.
         Gain: topic “new” gets b too. Cost: none here; in both runs writes stop for at least 30 s, until the fault is repaired; 1 write has an unknown result.
-        이점: new 토픽에도 b 기록. 대가: 이 장애에서는 없음. 두 실행 모두 장애가 복구될 때까지 최소 30초 동안 쓰기 중단, 쓰기 1건 결과 불명.
+        이점: new 토픽에도 b 기록. 대가: 이 장애에서는 없습니다. 두 실행 모두 장애가 복구될 때까지 최소 30초 동안 쓰기가 멈춥니다. 쓰기 1건은 결과를 알 수 없습니다.
         Gain: no record is processed twice (before: m0); the consumers keep running. Cost: m1 goes to the dead letter queue.
-        이점: 중복 처리 없음(이전: m0), 컨슈머가 중단되지 않음. 대가: m1은 데드 레터 큐로 이동.
+        이점: 중복 처리 없음(이전: m0). 컨슈머가 중단되지 않음. 대가: m1은 데드 레터 큐로 이동.
         Gain: records wait up to 40 ms instead of 20 s for the group. Cost: none in this failure.
-        이점: 그룹의 최대 처리 지연 20초 → 40 ms. 대가: 이 장애에서는 없음.
+        이점: 그룹의 최대 처리 지연 20초 → 40 ms. 대가: 이 장애에서는 없습니다.
     "#]].assert_eq(&text);
 }
 

@@ -112,7 +112,10 @@ fn the_default_of_an_old_java_producer_is_pointed_out() {
 #[test]
 fn settings_without_an_effect_get_no_all_clear() {
     let text = output("failures --kafka 3.6 --unclean true --lang en", 0);
-    assert!(text.contains("3 of 6 disasters") && text.contains("ignores unclean"), "{text}");
+    assert!(
+        text.contains("lost in 3 of 11 failures") && text.contains("ignores unclean"),
+        "{text}"
+    );
 }
 
 #[test]

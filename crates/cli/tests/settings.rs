@@ -21,11 +21,11 @@ fn one_line_says_what_a_setting_changed() {
     for (call, sentence) in [
         (
             "acks-all-alone --min-isr 2",
-            "replicas=2. Gain: nothing is lost (before: 1 lost). Cost: 1 write fails; in both runs writes stop until broker 0 returns.",
+            "replicas=2. Gain: no record is lost (before: 1 lost). Cost: 1 write fails; in both runs writes stop until broker 0 returns.",
         ),
         (
             "acks-all-alone --min-isr 2 --lang ko",
-            "이점: 유실 없음(이전: 유실 1건). 대가: 쓰기 1건 실패",
+            "이점: 유실된 레코드가 없습니다(이전: 유실 1건). 대가: 쓰기 1건이 실패합니다",
         ),
         (
             "two-crashes --rf 2",

@@ -12,7 +12,7 @@ use highwater_engine::obstacle::RetryLimit;
 use highwater_engine::table::SmallMap;
 use highwater_engine::timeouts::RunningTimeout;
 use highwater_messages::application::ApplicationLabel;
-use highwater_protocol::{BrokerId, BrokerSet};
+use highwater_protocol::{BrokerId, BrokerSet, PartitionId};
 
 use crate::draw::Style;
 use crate::model::{GroupView, PartitionView, Scene, Span};
@@ -124,6 +124,9 @@ pub struct SceneSnapshot {
     /// The transactional records, by name.
     pub(crate) transactions: SmallMap<Rc<str>, TransactionState>,
     pub(crate) quorum: Option<QuorumCount>,
+    pub(crate) uses_zookeeper: bool,
+    /// The partitions with `unclean.leader.election.enable`.
+    pub(crate) allows_unclean: Vec<PartitionId>,
     /// Where each controller's metadata log ends.
     pub(crate) metadata_ends: SmallMap<u8, u32>,
     /// Of several partitions, those that don't accept the producer's writes, and those that have lost a record.

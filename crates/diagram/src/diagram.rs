@@ -1,16 +1,18 @@
 //! The picture of a cluster that figures and the playground share.
 //!
-//! The producer's lane is above the brokers, which are cards with aligned offsets. They keep their rows, and the ISR is a band over
-//! its members. The consumers' lanes follow. Controllers stand beside them, or above in a narrow picture. A diagram is laid out for
+//! The applications have lanes above and below the cluster. Its brokers are cards with aligned offsets, and keep their rows. The
+//! controller has a line above them. A quorum stands beside them, or above in a narrow picture. A diagram is laid out for
 //! the size it is given and never scaled: with less room, labels get shorter and details are left out.
 //!
 //! A detailed diagram has one more layer: `details` on each replica, and the `requests` in flight.
 
+mod arrows;
 mod brokers;
 mod canvas;
 mod checkpoints;
 mod collapsed;
 mod columns;
+mod controller_line;
 mod controllers;
 mod copies;
 mod details;
@@ -60,7 +62,7 @@ use canvas::Canvas;
 use columns::Columns;
 pub use drawing::Drawing;
 pub use flights::PacketLook;
-pub use flights::Route;
+pub use flights::{Route, Transfer};
 use frame::Frame;
 pub use legend::legend;
 pub use map::has_room_for_logs;
@@ -88,6 +90,7 @@ pub struct Diagram<'a> {
     is_compact: bool,
     is_map: bool,
     has_wires: bool,
+    has_menus: bool,
     has_replica_details: bool,
     marked: Option<&'a str>,
     marked_brokers: BrokerSet,
@@ -115,6 +118,7 @@ impl<'a> Diagram<'a> {
             is_compact: false,
             is_map: false,
             has_wires: true,
+            has_menus: true,
             has_replica_details: true,
             marked: None,
             marked_brokers: BrokerSet::default(),
@@ -163,6 +167,12 @@ impl<'a> Diagram<'a> {
         frame::least_height(self)
     }
 
+    /// The least height at which each broker of a compact diagram has a power button.
+    #[must_use]
+    pub fn height_for_buttons(&self) -> i32 {
+        frame::height_for_buttons(self)
+    }
+
     /// Lays the diagram out and draws it.
     #[must_use]
     pub fn draw(&self) -> Drawing {
@@ -177,6 +187,7 @@ impl<'a> Diagram<'a> {
         let frame = Frame::new(self);
         let columns = Columns::new(self, &frame);
         let mut canvas = Canvas::new(self, &frame, &columns);
+        brokers::background(&mut canvas);
         racks::draw(&mut canvas);
         footer::draw(&mut canvas);
         links::draw(&mut canvas);
@@ -238,6 +249,7 @@ impl<'a> Diagram<'a> {
         parts.extend(remarks::describe(self));
         parts.extend(notes::describe(self));
         parts.extend(exchanges::describe(self));
+        parts.extend(controller_line::describe(self));
         parts.extend(timeouts::describe(self));
         parts.extend(lanes::describe(self));
         parts.extend(panels::describe(self));
@@ -329,11 +341,6 @@ impl<'a> Diagram<'a> {
         } else {
             Term::AckedAndLost.text(self.locale.lang)
         }
-    }
-
-    /// The tone of a broker that is down, and of a partition that can't be written. Beside a result, red means a loss.
-    fn outage_tone(&self) -> Style {
-        if self.is_interactive { Style::Stalled } else { Style::Bad }
     }
 
     /// The least width and height of a button.

@@ -136,6 +136,7 @@ pub(crate) mod key {
     pub(crate) const RACKS: u32 = 11;
     pub(crate) const MIRROR: u32 = 12;
     pub(crate) const COPIES: u32 = 13;
+    pub(crate) const CLUSTER: u32 = 14;
     pub(crate) const EXCHANGES: u32 = 90;
     pub(crate) const TIMEOUT: u32 = 91;
     pub(crate) const NOTES: u32 = 92;

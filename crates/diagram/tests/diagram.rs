@@ -160,20 +160,20 @@ fn a_recent_loss_can_be_pressed_before_and_after_truncation() {
 }
 
 #[test]
-fn routes_lead_from_the_producer_over_the_records_to_the_consumer() {
+fn a_record_travels_between_the_replicas_in_its_own_column() {
     let drawing = draw(&play(3, "", "produce a\nproduce b\nwait 1s"));
-    let node = |node| (node, drawing.node(node).expect("drawn"));
-    let record = |id| (broker(id), target(&drawing, &format!("rec-0-1-{id}")));
-    let touches = |(x, y), area| overlap(Box4 { x: x - 1, y: y - 1, w: 2, h: 2 }, area);
-    for (from, to) in [
-        (node(Node::Producer), record(0)),
-        (record(0), record(2)),
-        (record(0), node(Node::Consumer)),
-    ] {
-        let route = drawing.route(from.0, to.0, 0, Some(1)).expect("both are drawn");
-        assert!(touches(route.at(0), from.1) && touches(route.at(1_000), to.1), "{route:?}");
+    let route = |ends| drawing.transfer(None, ends, 0, Some(1)).map(|it| it.route);
+    let centre = |id| {
+        let Box4 { x, y, w, h } = target(&drawing, &format!("rec-0-1-{id}"));
+        (x + w / 2, y + h / 2)
+    };
+    let fetch = route((broker(0), broker(2))).expect("both are drawn");
+    assert_eq!([fetch.from, fetch.to], [centre(0), centre(2)]);
+    for ends in [(Node::Producer, broker(0)), (broker(0), Node::Consumer)] {
+        let (from, to) = route(ends).map(|it| (it.from, it.to)).expect("both are drawn");
+        assert!(from.0 == centre(0).0 && from.0 == to.0 && from.1 < to.1, "{ends:?}");
     }
-    assert_eq!(drawing.route(broker(0), Node::Controller, 0, None), None);
+    assert_eq!(route((broker(0), Node::Controller)), None);
 }
 
 #[test]

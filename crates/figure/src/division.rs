@@ -55,7 +55,14 @@ pub(crate) fn by_moments(run: &Timeline, moments: &Moments) -> Scenes {
     scenes.extend(authored);
     scenes.sort_shared_by_key(|(position, _)| *position);
     scenes.extend(result);
-    with_opening(scenes)
+    let mut scenes = with_opening(scenes);
+    // Steady traffic has filled the logs by the time at which the moments begin.
+    if let [(position, ShotText::Opening), (next, _), ..] = &mut scenes[..]
+        && run.is_live()
+    {
+        *position = run.position_at(moments.start).min(*next - 1);
+    }
+    scenes
 }
 
 /// Adds a scene wherever writes succeed again, unless one shows that already. A result that says so gets that picture too,
@@ -118,6 +125,9 @@ pub(crate) fn matching(storyboard: &Storyboard, scenes: &Scenes, own: &Scenes) -
             _ if is_end && !now.is_live() => before.len(),
             _ => storyboard.shown(Which::Before, *position, now.time_at(*position)).1,
         });
+        if matches!(text.unedited(), ShotText::Opening) {
+            return Some((reached, ShotText::Opening));
+        }
         let same = own.iter().find(|(position, _)| *position == reached);
         Some((reached, same.map_or(ShotText::Step, |(_, text)| text.clone())))
     });

@@ -2,6 +2,7 @@
 
 use std::rc::Rc;
 
+use highwater_protocol::lag::Millis;
 use highwater_scenario::Timeline;
 use highwater_scenario::moment_edit::{MomentEdit, MomentId};
 
@@ -82,7 +83,7 @@ pub(crate) fn with_captions_of(run: &Timeline, mut scenes: Scenes) -> Scenes {
     for edit in run.moment_edits().into_iter().filter(|edit| edit.caption().is_some()) {
         let steps = scenes.iter_mut().filter(|(_, text)| !matches!(text, ShotText::Result));
         if let Some((_, text)) =
-            steps.min_by_key(|(end, _)| run.time_at(*end).abs_diff(edit.id.time))
+            steps.min_by_key(|(end, text)| time_of(run, *end, text).abs_diff(edit.id.time))
         {
             *text = edited(edit, text);
         }
@@ -94,10 +95,15 @@ fn edited(edit: &MomentEdit, text: &ShotText) -> ShotText {
     ShotText::Edited(Rc::new(edit.clone()), Box::new(text.unedited().clone()))
 }
 
+/// The time by which a `moment` statement names a scene. That of the opening is 0, whichever picture it has.
+fn time_of(run: &Timeline, position: usize, text: &ShotText) -> Millis {
+    if matches!(text.unedited(), ShotText::Opening) { 0 } else { run.time_at(position) }
+}
+
 fn ids_of(run: &Timeline, scenes: &Scenes) -> Vec<Option<MomentId>> {
     let mut ids: Vec<Option<MomentId>> = Vec::new();
     for (position, text) in scenes {
-        let time = run.time_at(*position);
+        let time = time_of(run, *position, text);
         let earlier = ids.iter().flatten().filter(|id| id.time == time).count();
         let id = MomentId { time, nth: earlier as u32 + 1 };
         ids.push((!matches!(text, ShotText::Result)).then_some(id));

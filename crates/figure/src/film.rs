@@ -212,7 +212,8 @@ impl FilmWriter<'_> {
                 r#"<g transform="translate(0 {})" class="stage ways">"#,
                 self.geometry.picture_y
             );
-            for (way, number) in ways.iter().zip(1..) {
+            out.extend(ways.iter().map(|way| self.element(&way.arrow)));
+            for (way, number) in ways.iter().zip(ways.len() as u32 + 1..) {
                 clock.way(id, number, way.by);
                 out.push_str(&self.element(&way.shape));
             }

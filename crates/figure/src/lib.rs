@@ -275,6 +275,7 @@ fn side_name(side: &Settings) -> String {
             .map_or(String::new(), |mode| MetadataMode::ALL[mode as usize].to_string()),
         "elr" => format!("ELR {value}"),
         "client" => value.to_owned(),
+        "static" => format!("{} members", if value == "true" { "static" } else { "dynamic" }),
         "finalized" | "max.poll.records" => format!("{key}={value}"),
         "min" => format!("min ISR {value}"),
         "rf" => format!("RF {value}"),

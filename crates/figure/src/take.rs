@@ -18,6 +18,7 @@ use highwater_scenario::concept::Concept;
 use highwater_scenario::model::Scenario;
 use highwater_scenario::moment_edit::MomentEdit;
 use highwater_scenario::{Fit, ScriptEnd, Text, Timeline};
+use highwater_storyboard::moments::script::first_with_records;
 use highwater_storyboard::moments::{Moment, Moments};
 use highwater_storyboard::{Storyboard, Which};
 
@@ -191,6 +192,14 @@ impl Take {
     #[must_use]
     pub fn scenes(&self) -> &[Shot] {
         &self.scenes
+    }
+
+    /// The scene on which a figure opens: the first whose picture has records.
+    #[must_use]
+    pub fn opening_scene(&self) -> usize {
+        let scene = first_with_records(self.timeline(), self.scenes.iter().map(|it| it.position));
+        // A figure must not open on its outcome.
+        if scene + 1 == self.scenes.len() || self.scenes[scene].is_loss { 0 } else { scene }
     }
 
     /// Whether the script came to its end.

@@ -139,7 +139,8 @@ fn one_replica_does_not_win_by_skipping_the_crashes_of_followers() {
         let take = figure.take().unwrap();
         let said = take.text(take.scenes().len() - 1, Lang::En);
         assert!(
-            said.contains("which faults happen") && !said.contains("nothing is lost"),
+            said.contains("which faults happen")
+                && !said.to_lowercase().contains("no record is lost"),
             "{said}"
         );
     }
@@ -191,7 +192,7 @@ fn one_replica_gains_no_safety_by_rejecting_every_write() {
     let mut figure = Figure::with_release(Rc::new(Scenario::parse(&text).unwrap()));
     figure.move_control(Settings::read("rf=1").unwrap(), Lang::En);
     let said = result(figure.comparison().unwrap());
-    assert!(said.starts_with("Gain: less storage"), "{said}");
+    assert!(said.starts_with("Gain: it needs less storage"), "{said}");
 }
 
 #[test]
@@ -203,7 +204,7 @@ fn one_replica_that_escapes_an_unclean_election_is_not_shown_as_safe() {
 #[test]
 fn a_lower_minimum_does_not_shorten_an_outage_for_nothing() {
     let said = result(moved("stale-broker-first", &["min=1"]).comparison().unwrap());
-    assert!(said.contains("no need to wait") && said.contains("only one copy"), "{said}");
+    assert!(said.contains("need not wait") && said.contains("only one copy"), "{said}");
 }
 
 #[test]
@@ -233,7 +234,7 @@ fn results_do_not_depend_on_how_long_a_script_waits() {
         ("metrics-in-failure", "min=3", "can’t be compared"),
         ("metrics-in-failure", "min=3", "3 writes fail"),
         ("follower-fetch", "rf=2", "can’t be compared"),
-        ("wait-or-lose", "unclean=on", "Gain: no wait for an in-sync replica"),
+        ("wait-or-lose", "unclean=on", "Gain: the partition does not wait for an in-sync"),
         ("one-left-crash", "unclean=on", "an unclean election can lose records"),
     ] {
         let said = result(moved(slug, &[position]).comparison().unwrap());

@@ -65,7 +65,7 @@ fn check_scene(take: &Take, scene: usize) -> Vec<String> {
                 if snapshot
                     .partitions
                     .iter()
-                    .any(|one| drawing.route(node, node, one.id, None).is_none())
+                    .any(|one| drawing.transfer(None, (node, node), one.id, None).is_none())
                 {
                     found.push(format!("{node:?} or a partition is hidden"));
                 }

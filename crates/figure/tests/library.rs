@@ -322,3 +322,13 @@ fn the_film_of_the_docs_is_what_the_tool_makes() {
         "out of date: highwater svg two-crashes --animated --lang en -o docs/two-crashes.svg"
     );
 }
+
+#[test]
+fn a_figure_opens_on_a_picture_with_records() {
+    everywhere(|slug, figure, take| {
+        let picture = last_picture(figure, take.opening_scene(), WIDE, Lang::En);
+        // Every write of this script is rejected before 3.7, so its logs stay empty.
+        let is_empty = slug == "min-above-rf" && figure.side() == 0;
+        assert_eq!(picture.contains("d-tile"), !is_empty, "{slug}");
+    });
+}

@@ -70,13 +70,17 @@ fn missing_marks(diagram: &Diagram<'_>, drawing: &Drawing) -> Vec<String> {
     let requests =
         requests.filter(|exchange| !matches!(exchange.request, Request::OwnHighWatermark(_)));
     let arrows = count(&|shape| {
-        matches!(shape, Shape::Path { class: [Style::TrackLine, Style::Ask, _], .. })
+        matches!(shape, Shape::Path { class: [Style::TrackLine, Style::Ask | Style::None, _], .. })
     });
     if arrows != requests.count() {
         missing.push("a request is not drawn".to_owned());
     }
+    // Where the name of a session's setting does not fit, the controller's line has it in words.
+    let names = |setting| [setting, "no heartbeat", "하트비트 없음"];
     if let Some(timeout) = diagram.timeout()
-        && !labels(drawing).iter().any(|(text, _)| text.contains(timeout.setting))
+        && !labels(drawing)
+            .iter()
+            .any(|(text, _)| names(timeout.setting).iter().any(|name| text.contains(name)))
     {
         missing.push(format!("{} is not drawn", timeout.setting));
     }

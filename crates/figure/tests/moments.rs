@@ -32,9 +32,9 @@ fn a_run_made_by_hand_reaches_its_outage_and_its_cause() {
         3 brokers, 3 replicas, min.insync.replicas=2.
         Broker 2 crashes.
         Broker 1 crashes.
-        The ISR is below the minimum.
-        1 in sync is below minimum 2: #S is written, but gets no ack.
-        Records: nothing is lost. Writes: they stop until broker 1 or 2 returns. The leader rejected #S with only 1 in sync (minimum 2)."#]].assert_eq(&captions(&open(TWO_CRASHES, Division::Moments)).join("\n"));
+        Too few replicas are in sync.
+        The minimum is 2, but the ISR has only 1, so #S is written without an ack.
+        No record is lost. Writes stop until broker 1 or 2 returns. The minimum was 2 but the ISR had only 1, so the leader rejected #S."#]].assert_eq(&captions(&open(TWO_CRASHES, Division::Moments)).join("\n"));
 }
 
 #[test]
@@ -57,7 +57,7 @@ fn a_caption_in_the_text_of_a_failure_stays() {
         .replace("wait 15s", "wait 2s\nsay \"Mine.\"\nwait 13s");
     let all = captions(&open(&text, Division::Moments));
     assert!(
-        all.contains(&"Mine.".to_owned()) && all.last().unwrap().starts_with("Records:"),
+        all.contains(&"Mine.".to_owned()) && all.last().unwrap().starts_with("No record is lost."),
         "{all:?}"
     );
 }
@@ -127,8 +127,8 @@ fn a_leader_that_is_saturated_without_a_fault_has_a_result_that_names_its_networ
     });
     expect![[r#"
         Brokers: 3. One replica, min.insync.replicas=1.
-        Records: nothing is lost. Writes: they go on, but an ack takes 6.7 s; the application blocks after 6 s with a full buffer; writes slow down from 20 MB/s to 10 MB/s for 10 min; 5.9 GB never sent. Broker 0, the leader, could not append the writes as fast as they came, under any acks.
+        No record is lost. Writes go on, but an ack takes 6.7 s; the application blocks after 6 s with a full buffer; writes slow down from 20 MB/s to 10 MB/s for 10 min; 5.9 GB never sent. Broker 0, the leader, could not append the writes as fast as they came, under any acks.
 
         Brokers: 3. One replica, min.insync.replicas=1.
-        Records: nothing is lost. Writes: a write can wait 6.7 s in the producer's buffer; the application blocks after 6 s with a full buffer; writes slow down from 20 MB/s to 10 MB/s for 10 min; 5.9 GB never sent. Broker 0, the leader, could not append the writes as fast as they came, under any acks."#]].assert_eq(&texts.join("\n\n"));
+        No record is lost. A write can wait 6.7 s in the producer's buffer; the application blocks after 6 s with a full buffer; writes slow down from 20 MB/s to 10 MB/s for 10 min; 5.9 GB never sent. Broker 0, the leader, could not append the writes as fast as they came, under any acks."#]].assert_eq(&texts.join("\n\n"));
 }

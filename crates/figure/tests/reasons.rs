@@ -26,7 +26,7 @@ fn a_reason_is_drawn_and_described() {
         ("kip320-hole", 3, &["Where does epoch 0 end?", "at offset 1"]),
         ("ack-lost", 4, &["m2 again, sequence 0", "known, not appended"]),
         ("isr-shrink-expand", 2, &["replica.lag.time.max.ms: 21 of 30 s"]),
-        ("polled-too-late", 3, &["max.poll.interval.ms: 60 s exceeded"]),
+        ("polled-too-late", 3, &["max.poll.interval.ms: over 60 s"]),
         ("deleted-unread", 4, &["committed 2 · lag 4", "skipped"]),
         ("read-bounds", 5, &["open", "waits at LSO 3"]),
         ("compact-and-delete", 4, &["pear", "134 s"]),
@@ -47,7 +47,7 @@ fn a_reason_is_drawn_and_described() {
 
 #[test]
 fn an_expired_timeout_goes_when_its_node_has_returned() {
-    let has_timeout = |scene| still("isr-shrink-expand", scene).1.contains("exceeded");
+    let has_timeout = |scene| still("isr-shrink-expand", scene).1.contains(": over ");
     assert_eq!([3, 5].map(has_timeout), [true, false]);
 }
 
@@ -70,7 +70,7 @@ fn a_record_of_the_producer_never_stands_above_another_record_of_the_log() {
             let card = drawing.node(node).unwrap();
             let all = labels(&drawing).into_iter();
             Vec::from_iter(
-                all.filter(move |(text, area)| overlap(*area, card) && !text.contains(' ')),
+                all.filter(move |(text, area)| overlap(*area, card) && !text.contains([' ', '_'])),
             )
         };
         let log = labels_in(Node::Broker(BrokerId(leader)));
@@ -101,4 +101,18 @@ fn a_record_before_the_start_of_a_group_without_commits_is_skipped() {
         [figure.take(), figure.other()].map(|take| is_skipped(take.unwrap())),
         [false, true]
     );
+}
+
+#[test]
+fn the_producer_does_not_show_a_lost_record_after_the_one_that_replaced_it() {
+    let figure =
+        Figure::parse(&library::text("kip101-divergence").unwrap(), Settings::NONE).unwrap();
+    let take = figure.take().unwrap();
+    let snapshot = take.snapshot(take.scenes().len() - 1, usize::MAX);
+    let drawing = take.diagram(&snapshot, PictureSize { width: 768, height: 262 }, Lang::En).draw();
+    let lane = drawing.node(Node::Producer).unwrap();
+    let in_lane = labels(&drawing).into_iter().filter(|(_, area)| overlap(*area, lane));
+    let texts = Vec::from_iter(in_lane.map(|(text, _)| text));
+    assert!(texts.iter().any(|it| it == "m3") && !texts.iter().any(|it| it == "m2"), "{texts:?}");
+    assert!(texts.iter().any(|it| it.contains("m2 is lost")), "{texts:?}");
 }

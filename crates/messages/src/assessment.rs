@@ -19,5 +19,5 @@ pub fn writes(lang: Lang, amount: Amount) -> String {
 /// The clauses of one line.
 #[must_use]
 pub fn join(lang: Lang, clauses: impl IntoIterator<Item = String>) -> String {
-    Vec::from_iter(clauses).join(lang.pick(", ", "; "))
+    Vec::from_iter(clauses).join(lang.pick(". ", "; "))
 }

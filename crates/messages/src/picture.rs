@@ -185,7 +185,7 @@ messages! {
     no_file() = DiagramNoFile;
     removed_replica() = DiagramRemovedReplica;
     isr_size(size) = DiagramIsrSize;
-    fetches_from(broker) = DiagramFetchesFrom;
+    follower_of(broker) = DiagramFollowerOf;
     client_menu(name) = DiagramClientMenu;
     operate(partition) = DiagramOperate;
     rack_controllers(names) = DiagramRackControllers;

@@ -29,8 +29,6 @@ pub enum Text {
     Edit = Key::PlayEdit as isize,
     ActionsOmitted = Key::PlayActionsOmitted as isize,
     OpenFull = Key::PlayOpenFull as isize,
-    Welcome = Key::PlayWelcome as isize,
-    WelcomeHint = Key::PlayWelcomeHint as isize,
     BeforeFailure = Key::PlayBeforeFailure as isize,
     Score = Key::PlayScore as isize,
     TabGrid = Key::PlayTabGrid as isize,

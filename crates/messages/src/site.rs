@@ -26,6 +26,8 @@ macro_rules! site_texts {
 site_texts! {
     LanguageName = SiteLanguageName;
     Challenge = SiteChallenge;
+    Challenges = SiteChallenges;
+    ChallengesAbout = SiteChallengesAbout;
     LibraryAbout = SiteLibraryAbout;
     Lecture = SiteLecture;
     Trademark = SiteTrademark;

@@ -25,7 +25,7 @@ pub use clients::{consumer_menu, key_partitions, producer_menu, traffic_plan};
 pub use groups::grouped;
 pub use next_write::leader_of_traffic;
 
-pub(crate) use next_write::crash_in_next_write;
+pub(crate) use next_write::{crash_in_next_write, is_only_crash_in_write};
 
 /// The delay of a slow broker, each way, in ms.
 const SLOW_MS: u64 = 200;

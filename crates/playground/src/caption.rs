@@ -5,11 +5,12 @@
 use highwater_assessment::assessment::{Assessment, Measure};
 use highwater_assessment::narration::{self, events_between};
 use highwater_engine::obstacle::Obstacle;
-use highwater_engine::{Category, Cluster, Event, EventId, Fact, Weight};
+use highwater_engine::{Category, Cluster, Event, EventId, Fact, PartitionId, Weight};
 use highwater_messages::playground::Text;
 use highwater_messages::status::{earlier, recovered};
 use highwater_messages::{Label, Lang, Locale, Sentence, assessment, consumers, result, tell};
 use highwater_protocol::lag::Millis;
+use highwater_protocol::produce::Acks;
 use highwater_scenario::Timeline;
 use highwater_scenario::availability::Availability;
 use highwater_scenario::outcome::user_partitions;
@@ -55,6 +56,8 @@ pub enum Kind {
     Scripted,
     /// It describes the present state.
     Status,
+    /// It introduces a cluster in which nothing has happened.
+    Welcome,
 }
 
 /// What just happened.
@@ -277,11 +280,24 @@ fn of_events(run: &Timeline, position: usize, events: &[&Event], lang: Lang) -> 
     Caption { others, ..Caption::new(sentence, Some(headline), headline.at) }
 }
 
+/// Says when a healthy cluster acknowledges a record.
+fn welcome(run: &Timeline, at: Millis, lang: Lang) -> Caption {
+    let replicas = run.last().registration(PartitionId(0)).map_or(1, |it| it.isr.len());
+    let what = match run.acks() {
+        Acks::None => result::welcome_no_acks(lang),
+        _ if replicas == 1 => result::welcome_one_replica(lang),
+        Acks::Leader => result::welcome_leader(lang),
+        Acks::All => result::welcome_all(lang, replicas),
+    };
+    let why = if replicas == 1 { result::simulated(lang) } else { result::welcome_roles(lang) };
+    Caption { kind: Kind::Welcome, ..Caption::fixed(&what, &why, at) }
+}
+
 fn of_milestone(run: &Timeline, milestones: &[Milestone], position: usize, lang: Lang) -> Caption {
     let at = run.time_at(position);
     let Some(milestone) = milestones.iter().rfind(|it| it.from < position) else {
         return match milestones {
-            [] => Caption::fixed(Text::Welcome.text(lang), Text::WelcomeHint.text(lang), at),
+            [] => welcome(run, at, lang),
             _ => Caption::fixed(Text::BeforeFailure.text(lang), "", at),
         };
     };

@@ -1,11 +1,13 @@
 //! The switch between the two sides of a scenario's `contrast`.
 
+use highwater_messages::playground::Text;
+use highwater_messages::{Lang, result};
 use highwater_scenario::settings::Setting;
 use highwater_scenario::{Settings, Timeline};
 
 /// A setting, and the two values that a scenario compares.
 pub struct Contrast {
-    pub name: &'static str,
+    setting: Setting,
     pub sides: [Side; 2],
 }
 
@@ -31,10 +33,28 @@ impl Contrast {
             settings: written.over(settings).without_defaults(scenario),
             is_shown: written.over(&played) == played,
         };
-        let is_version = matches!(setting, Setting::Generation | Setting::Kafka);
-        Some(Contrast {
-            name: if is_version { "Kafka" } else { setting.row().name },
-            sides: sides.map(side),
-        })
+        Some(Contrast { setting, sides: sides.map(side) })
+    }
+
+    /// The name of the setting, or plain words for one that only the scenario language has.
+    #[must_use]
+    pub fn name(&self, lang: Lang) -> String {
+        match self.setting {
+            Setting::Generation | Setting::Kafka => "Kafka".to_owned(),
+            Setting::UncleanElection => Text::Unclean.text(lang).to_owned(),
+            Setting::StaticMembership => result::static_membership(lang),
+            setting => setting.row().name.to_owned(),
+        }
+    }
+}
+
+impl Side {
+    #[must_use]
+    pub fn label(&self, lang: Lang) -> String {
+        match self.value.parse() {
+            Ok(true) => Text::On.text(lang).to_owned(),
+            Ok(false) => Text::Off.text(lang).to_owned(),
+            Err(_) => self.value.clone(),
+        }
     }
 }

@@ -94,8 +94,8 @@ pub enum StressChange {
 pub enum Intent {
     /// A scenario of the library.
     OpenLibrary(String),
-    /// The page that lists them.
-    VisitLibrary,
+    /// The page that lists them, at an anchor.
+    VisitLibrary(&'static str),
     /// The text that a link needs has arrived, or has not.
     Brought(Box<Link>, Option<String>),
     /// A file that was asked for did not arrive.
@@ -180,7 +180,13 @@ pub enum Intent {
     Tick(u32),
     /// Do something to the cluster.
     Act(Action),
-    /// The same from a control of the open menu, which stays open.
+    /// Crash the leader during the next write, and play that failure's moments.
+    CrashLeader,
+    /// Let the cluster run on after a result.
+    RunOn,
+    /// Show or hide the release, the cluster's menu and the tools.
+    ToggleTools,
+    /// The same as `Act` from a control of the open menu, which stays open.
     Adjust(Action),
     /// Replay the history on a changed cluster.
     ChangeCluster(ClusterChange),

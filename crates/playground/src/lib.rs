@@ -10,6 +10,7 @@ pub mod challenge;
 pub mod charts;
 pub mod contrast;
 pub mod costs;
+pub mod counters;
 pub mod glossary;
 pub mod intent;
 pub mod milestones;

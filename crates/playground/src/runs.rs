@@ -5,6 +5,7 @@ mod captions;
 use std::ops::{Deref, DerefMut};
 
 use highwater_engine::mirror::Site;
+use highwater_engine::timeouts::{RunningTimeout, Timeout};
 use highwater_messages::Lang;
 use highwater_protocol::lag::Millis;
 use highwater_scenario::Timeline;
@@ -13,8 +14,7 @@ use highwater_storyboard::moments::{Moment, reading_time};
 use highwater_storyboard::runs::{Before, SavedResult};
 
 use crate::milestones::{self, Milestone};
-use crate::playback::{OPENING_MS, Stop};
-use crate::steps::is_first_run;
+use crate::playback::Stop;
 
 /// The runs that the page shows.
 pub struct Runs {
@@ -63,7 +63,6 @@ impl Runs {
         selected: Option<Site>,
         needs_result: bool,
     ) {
-        self.storyboard.introduction = is_first_run(&self.now).then_some(OPENING_MS);
         self.storyboard.update(before, selected, needs_result);
         (self.milestones, self.scanned, self.captions) = Default::default();
         self.find_milestones();
@@ -96,11 +95,27 @@ impl Runs {
     #[must_use]
     pub fn stops(&self, lang: Lang) -> Vec<Stop> {
         let Some(moments) = self.moments() else { return Vec::new() };
-        let mut from = moments.start;
-        let stop = |moment: &Moment| {
+        let mut previous = None;
+        let stop = |moment| {
             let reading = reading_time(&self.sentences(moment, lang).join(" "), lang);
-            Stop::new(&self.now, std::mem::replace(&mut from, moment.at), moment, reading)
+            let previous: Option<&Moment> = previous.replace(moment);
+            // Two runs have enough to read, and the wait is not what they compare.
+            let explains_wait = moment.is_reaction() && moment.before.is_none();
+            let session = previous.filter(|_| explains_wait).and_then(|it| self.session(it));
+            Stop::new(
+                &self.now,
+                previous.map_or(moments.start, |it| it.at),
+                moment,
+                reading,
+                session,
+            )
         };
         moments.on_timeline().iter().map(stop).collect()
+    }
+
+    /// The session of a broker that runs out after a moment.
+    fn session(&self, moment: &Moment) -> Option<RunningTimeout> {
+        let state = self.now.state_at(moment.now.position);
+        state.running_timeouts(Timeout::BrokerSession).into_iter().next()
     }
 }

@@ -5,24 +5,17 @@ use highwater_messages::{Lang, result as words};
 use highwater_protocol::KafkaVersion;
 use highwater_protocol::control::UncleanElection;
 use highwater_protocol::produce::Acks;
+use highwater_scenario::Settings;
+use highwater_scenario::failures::HEALTHY;
 use highwater_scenario::link::Link;
 use highwater_scenario::settings::Setting;
-use highwater_scenario::{Settings, Timeline};
 use highwater_trials::comparison::{FailureScenario, baseline};
 
-/// What the page opens on: the failure of the first step, under the usual settings and the latest release.
+/// What the page opens on: a healthy cluster, under the usual settings and the latest release.
 #[must_use]
 pub fn first_link() -> Link {
-    let slug = Step::LeaderAcks.failure().to_owned();
-    Link { slug, settings: Settings::of_kafka(KafkaVersion::latest()), ..Link::default() }
-}
-
-/// Whether a run is that of [`first_link`].
-pub fn is_first_run(run: &Timeline) -> bool {
-    let (first, scenario) = (first_link(), run.model());
-    scenario.slug() == first.slug
-        && !scenario.is_own_cluster()
-        && scenario.plays_alike(run.settings(), &first.settings)
+    let settings = Settings::of_kafka(KafkaVersion::latest());
+    Link { slug: HEALTHY.to_owned(), settings, ..Link::default() }
 }
 
 /// A failure under settings that differ from the usual ones in one respect.

@@ -21,6 +21,7 @@ mod pair;
 mod predicting;
 mod prevention;
 mod result;
+mod running;
 mod searching;
 mod settings;
 mod shaping;
@@ -66,7 +67,7 @@ pub use predicting::{Guesses, Standing};
 pub use settings::is_slider;
 pub use stage::Scenes;
 pub use startup::{Beginning, Detail, LoadingScreen, Options};
-pub use stepping::{SPEED_NORMAL, SPEEDS};
+pub use stepping::{FILM_CRASH_MS, SPEED_NORMAL, SPEEDS};
 pub use stress::Stress;
 
 /// Something to tell the reader besides the run itself.
@@ -156,6 +157,10 @@ pub struct Store {
     pub panel: Option<Panel>,
     /// Whether the user has opened the table of failures, which otherwise shows only under Details.
     is_table_open: bool,
+    /// Whether the simple view shows the release, the menus and the tools. The first screen leaves them out until its result.
+    has_tools: bool,
+    /// Whether a scenario has opened on a later moment than its first, which has no records.
+    has_skipped_start: bool,
     /// What is asked about the run, and the answer.
     pub inquiry: Inquiry,
     /// What the reader has answered to the script's questions.
@@ -200,11 +205,8 @@ impl Store {
         if let Some(challenge) = challenge.filter(|_| link == Link::default()) {
             link = Link::read(challenge.start);
         }
-        if link == Link::default()
-            && !options.embed
-            && !options.detailed
-            && options.challenge.is_none()
-        {
+        let is_first_screen = link == Link::default() && !options.embed && !options.detailed;
+        if is_first_screen {
             link = first_link();
         }
         let opened = opening::open(&link, file.as_deref());
@@ -240,6 +242,8 @@ impl Store {
             mode: StepMode::Meaning,
             panel: None,
             is_table_open: false,
+            has_tools: !is_first_screen,
+            has_skipped_start: false,
             inquiry: Inquiry::default(),
             guesses: Guesses::default(),
             run: 0,
@@ -260,8 +264,8 @@ impl Store {
         store.look_over(&link);
         store.start_at(opened.at);
         store.resume_step(&link);
-        if let Some(screen) = screen.filter(|_| link == first_link()) {
-            store.continue_film(screen);
+        if is_first_screen {
+            store.start_first_screen(screen);
         }
         if store.options.challenge.is_some() && challenge.is_none() {
             store.notice = Some(Notice::Text(Text::UnknownChallenge));

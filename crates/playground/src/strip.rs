@@ -71,12 +71,21 @@ pub fn waiting(state: &Cluster) -> u32 {
 /// The same in bytes, where they have sizes.
 #[must_use]
 pub fn waiting_amount(state: &Cluster) -> Amount {
-    Amount::in_unit(
-        waiting(state).into(),
-        state.traffic().buffered_bytes()
-            + stalled(state).map(|it| state.ledger().batch_size(it)).sum::<u64>(),
-        state.ledger().record_unit(),
-    )
+    with_buffer(state, stalled(state))
+}
+
+/// The same with the writes on their usual round trip.
+pub(crate) fn unanswered(state: &Cluster) -> Amount {
+    with_buffer(state, state.producer().pending.keys().map(|id| state.ledger().batch(*id)))
+}
+
+fn with_buffer<'a>(state: &Cluster, batches: impl Iterator<Item = &'a Batch>) -> Amount {
+    let (mut count, mut bytes) = (state.traffic().buffered(), state.traffic().buffered_bytes());
+    for batch in batches {
+        count += batch.count;
+        bytes += state.ledger().batch_size(batch);
+    }
+    Amount::in_unit(count.into(), bytes, state.ledger().record_unit())
 }
 
 fn stalled(state: &Cluster) -> impl Iterator<Item = &Batch> {

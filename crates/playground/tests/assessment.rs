@@ -93,7 +93,7 @@ fn waits_that_grow_are_not_called_one_outage() {
         .replace("traffic 5MB/s", "traffic 5MB/s producers=unlimited");
     let run = play(&Rc::new(Scenario::parse(&text).unwrap()), "rf=2&min=1");
     let text = said(&RunResult::of(&run).unwrap());
-    assert!(text.ends_with("their waits grow to 20 s"), "{text}");
+    assert!(text.ends_with("their waits grow to 20 s."), "{text}");
     assert!(strip::delays(&run).iter().any(|delay| delay.contains(&10_000)));
 }
 

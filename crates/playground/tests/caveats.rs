@@ -90,7 +90,7 @@ fn a_client_is_named_with_the_acks_that_it_brings() {
 fn a_backlog_is_not_reported_as_a_harm() {
     let lines = "group t consumers=1 each=2s auto.offset.reset=earliest; traffic 2/s; wait 30s";
     let headline = Change::new(&play(lines, ""), &play(lines, "min=3")).headline(En);
-    assert!(headline.ends_with("nothing is lost."), "{headline}");
+    assert!(headline.ends_with("No record is lost."), "{headline}");
 }
 
 #[test]

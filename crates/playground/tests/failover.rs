@@ -80,10 +80,10 @@ fn a_source_that_returns_fills_the_gap_in_the_target() {
         store.apply(Intent::ActOnPair(command));
     }
     store.apply(Intent::ToResult);
-    assert!(result(&store).contains("the target lacks"), "{}", result(&store));
+    assert!(result(&store).contains("The target lacks"), "{}", result(&store));
     store.apply(Intent::ActOnPair(PairCommand::StartCluster(Site::Source)));
     store.apply(Intent::ToResult);
-    assert!(!result(&store).contains("the target lacks"), "{}", result(&store));
+    assert!(!result(&store).contains("The target lacks"), "{}", result(&store));
     let picture = pictures(&store).concat();
     assert!(picture.contains("running · 0 behind"), "{picture}");
 }

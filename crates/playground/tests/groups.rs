@@ -36,7 +36,7 @@ fn the_caption_of_a_healthy_cluster_names_a_delayed_group() {
             "Every replica is in sync",
             "which then catches up.",
         ),
-        (";traffic 1/s;wait 1min", "This is a simulated Kafka cluster.", "under another setting."),
+        (";traffic 1/s;wait 1min", "A record is acknowledged once", "copy from it."),
     ] {
         let caption = last_caption(rest);
         assert!(caption.starts_with(start) && caption.ends_with(end), "{caption}");

@@ -72,7 +72,7 @@ fn offer(store: &mut Store) -> String {
         Offer::Step(step) => format!("{step:?}"),
         Offer::Failure(failure) => failure.id.name.to_owned(),
         Offer::Settings(_, name) => name,
-        Offer::BreakIt | Offer::SyncedOffsets | Offer::Prevention => String::new(),
+        Offer::BreakIt | Offer::RunOn | Offer::SyncedOffsets | Offer::Prevention => String::new(),
     }
 }
 
@@ -88,7 +88,7 @@ fn a_run_does_not_offer_its_own_failure_and_value() {
 fn stacked_pictures_do_not_depend_on_the_height() {
     let heights = |width| {
         [300, 900].map(|height| {
-            let store = open("disk-dies?kafka=4.4", [set("rf=5"), Intent::Resize(width, height)]);
+            let store = open("disk-dies?kafka=4.4", [set("rf=2"), Intent::Resize(width, height)]);
             [Which::Before, Which::Now].map(|which| store.picture_height(which))
         })
     };
@@ -102,7 +102,8 @@ fn stacked_pictures_do_not_depend_on_the_height() {
 fn there_is_one_picture_before_any_fault_and_an_action_applies_to_both_runs() {
     let mut store = open(HEALTHY, [set("rf=4")]);
     assert_eq!(pictures(&store).len(), 1);
-    for intent in [crash(1), set("rf=3"), crash(2), Intent::ToResult] {
+    let three = Intent::Try(Settings::read("kafka=4.4&rf=3").unwrap());
+    for intent in [crash(1), three, Intent::ToResult, crash(2), Intent::ToResult] {
         store.apply(intent);
     }
     let crashes = pictures(&store)
@@ -118,7 +119,10 @@ fn there_is_one_picture_before_any_fault_and_an_action_applies_to_both_runs() {
 
 #[test]
 fn before_outlasts_further_changes_and_is_in_the_link_and_in_undo() {
-    let mut store = open("", [set("acks=1"), set("rf=4"), Intent::SliderReleased]);
+    let mut store = open(
+        "crash-before-copy?kafka=4.4",
+        [Intent::ToResult, set("acks=1"), set("rf=4"), Intent::SliderReleased],
+    );
     assert_eq!(heading(&store, Which::Before), "#E kept");
     let (both, linked) = (pictures(&store), open(&store.link().write(), []));
     assert_eq!((pictures(&linked), result(&linked)), (both.clone(), result(&store)));
@@ -132,7 +136,7 @@ fn before_outlasts_further_changes_and_is_in_the_link_and_in_undo() {
 
 #[test]
 fn a_library_scenario_and_a_release_are_compared_in_the_same_way() {
-    let store = open("kip101-loss", [Intent::SetKafka(KafkaVersion::latest())]);
+    let store = open("kip101-loss", [Intent::SetKafka(KafkaVersion::latest()), Intent::ToResult]);
     assert_eq!(
         [Which::Before, Which::Now].map(|which| heading(&store, which)),
         ["m2 lost", "m2 kept"]
@@ -183,22 +187,25 @@ fn with_several_partitions_a_fault_hits_the_same_broker_in_both_runs() {
 
 #[test]
 fn a_second_change_that_alters_nothing_says_so_and_the_steps_go_on_with_that_setting() {
-    let mut store = open("", [set("acks=1"), set("unclean=on")]);
+    let mut store =
+        open("", [Intent::CrashLeader, Intent::ToResult, set("acks=1"), set("unclean=on")]);
     assert_eq!((store.notice.clone(), &*offer(&mut store)), (Some(Notice::SameResult), "Unclean"));
     store.apply(Intent::TakeStep(Step::Unclean));
     assert_eq!(offer(&mut store), "WhatToSet");
 }
 
 #[test]
-fn a_harmless_weaker_setting_gets_its_risk_and_a_failure_that_shows_it() {
+fn a_harmless_weaker_setting_gets_a_sentence_and_a_failure_that_shows_its_risk() {
     for (setting, risk, failure) in [
         ("acks=1", "a crash in mid-write", "crash-before-copy"),
-        ("rf=2", "2 dead disks", "first-two-disks-die"),
-        ("min=1", "only one copy", "one-copy-loses-power"),
-        ("unclean=on", "an unclean election", "stale-and-empty-return"),
+        ("rf=2", "outcome is the same", "first-two-disks-die"),
+        ("min=1", "outcome is the same", "one-copy-loses-power"),
+        ("unclean=on", "outcome is the same", "stale-and-empty-return"),
     ] {
         let mut store = open("slow-replication?kafka=4.4", [set(setting), Intent::SliderReleased]);
-        assert!(result(&store).contains(risk), "{}", result(&store));
+        store.apply(Intent::ToResult);
+        let said = store.runs().no_effect(En).unwrap_or_else(|| result(&store));
+        assert!(said.contains(risk), "{said}");
         assert_eq!(offer(&mut store), failure);
     }
 }

@@ -78,7 +78,7 @@ fn a_failover_is_described_in_bytes() {
     let texts = [result(&store), narration::sentence(run, event, En).why, group.text];
     // The target lacks the ten seconds of the cut, and what was on its way when the cut began.
     expect_test::expect![[r#"
-        Records: the target lacks 52.6 MB that the source acknowledged, or 11 s of writes. Writes: they stop until you fail over; 200 kB of writes have an unknown result.
+        The target lacks 52.6 MB that the source acknowledged, or 11 s of writes. Writes stop until you fail over; 200 kB of writes have an unknown result.
         The target lacks 52.6 MB that the source acknowledged.
         skips 10 MB. It had no committed offset in the target."#]].assert_eq(&texts.join("\n"));
     let picture = &pictures(&store)[0];
@@ -162,11 +162,11 @@ fn a_slowdown_has_a_time_and_a_cause_unless_it_is_brief() {
         texts.push(result(&store));
     }
     expect_test::expect![[r#"
-        Records: nothing is lost. Writes: they wait 10 s, then resume by themselves.
-        Gain: acks in 23 ms instead of 220 ms. Cost: 10.7 MB of acknowledged records are lost.
-        Records: nothing is lost. Writes: they go on, but an ack takes 27.6 s; writes slow down from 5 MB/s to 91 kB/s for 30 s.
+        No record is lost. Writes wait 10 s, and then resume by themselves.
+        Gain: an ack takes 23 ms instead of 220 ms. Cost: 10.7 MB of acknowledged records are lost.
+        No record is lost. Writes go on, but an ack takes 27.6 s; writes slow down from 5 MB/s to 91 kB/s for 30 s.
         One batch.size per producer at a time, with a round trip of 600 ms, slows down the writes.
-        Gain: acks in 23 ms instead of 27.6 s; producers keep their rate (before: 91 kB/s for 30 s). Cost: reads stop for 29 s instead of 0 s. Risk: a crash in mid-write can lose a record."#]].assert_eq(&texts.join("\n"));
+        Gain: an ack takes 23 ms instead of 27.6 s; producers keep their rate (before: 91 kB/s for 30 s). Cost: reads stop for 29 s instead of 0 s. Risk: a crash in mid-write can lose a record."#]].assert_eq(&texts.join("\n"));
 }
 
 #[test]
@@ -300,7 +300,7 @@ fn unlimited_retention_does_not_interrupt_the_skips_of_a_rebuild() {
 #[test]
 fn two_runs_of_different_lengths_survive_undo() {
     let load = Intent::ChangeCluster(MEDIUM);
-    let mut store = open("", [Intent::Failure("disk-dies"), load, set("rf=2")]);
+    let mut store = open("", [Intent::Failure("disk-dies"), load, set("rf=2"), Intent::ToResult]);
     let shown = |store: &Store| (pictures(store), result(store), store.copies_result());
     let before = shown(&store);
     assert!(before.0.len() == 2 && before.2.is_some(), "{before:?}");

@@ -9,6 +9,7 @@ mod clusters;
 mod failover;
 mod fairness;
 mod finalizing;
+mod first_screen;
 mod generated;
 mod groups;
 mod intents;

@@ -66,7 +66,7 @@ fn a_survived_race_gets_the_order_of_starts_and_no_better_setting() {
     let run = Timeline::run(Rc::clone(&scenario), Settings::NONE).unwrap();
     let assessment = Assessment::of(&run);
     assert_eq!(FailureResult::of(&assessment), FailureResult::DependsOnTiming);
-    assert!(RunResult::of(&run).unwrap().lines(En)[0].text.contains("depends on timing"));
+    assert!(RunResult::of(&run).unwrap().lines(En)[0].sentence().contains("depends on timing"));
     assert!(
         notices::metadata_race(&run, En)
             .unwrap()
@@ -88,7 +88,7 @@ fn lost_metadata_has_a_cause() {
     )
     .unwrap();
     let result = RunResult::of(&run).unwrap();
-    assert_eq!(result.lines(En)[0].sentence(), "Records: the cluster metadata is lost.");
+    assert_eq!(result.lines(En)[0].sentence(), "The cluster metadata is lost.");
     assert!(
         result
             .cause_sentence(&Locale::of(En, run.last()))

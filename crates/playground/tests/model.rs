@@ -209,8 +209,8 @@ fn the_time_to_acknowledge_is_compared_apart_from_an_outage() {
                 .map(|settings| play(file(slug), settings));
         Change::new(&java, &sarama).headline(Lang::En)
     };
-    assert!(headline("playground").contains("acks in 25 ms instead of 45 ms"));
-    assert!(headline("crash-mid-write").contains("acks in 25 ms instead of 45 ms"));
+    assert!(headline("playground").contains("an ack takes 25 ms instead of 45 ms"));
+    assert!(headline("crash-mid-write").contains("an ack takes 25 ms instead of 45 ms"));
 }
 
 #[test]
@@ -226,9 +226,9 @@ fn advice_names_the_smallest_change_and_its_price() {
             "followers-lag",
             "min=1&acks=1",
             "min.insync.replicas=2 and acks=all",
-            "acks in 40 ms instead of 20 ms",
+            "an ack takes 40 ms instead of 20 ms",
         ),
-        ("leader-isolated", "acks=1", "acks=all", "acks in 40 ms instead of 20 ms"),
+        ("leader-isolated", "acks=1", "acks=all", "an ack takes 40 ms instead of 20 ms"),
         ("maintenance-crash", "", "replication.factor=4", "more storage (4×"),
         (
             "stale-replica-returns",

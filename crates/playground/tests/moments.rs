@@ -40,12 +40,12 @@ fn open(link: &str, lang: Lang) -> Store {
     })
 }
 
-/// The first screen, and each step that compares two runs.
+/// The first crash, and each step that compares two runs.
 fn offered(lang: Lang) -> impl Iterator<Item = Store> {
     let steps = Step::ALL.into_iter().filter(|step| *step != Step::WhatToSet);
     [None].into_iter().chain(steps.map(Some)).map(move |step| {
         let mut store = open("", lang);
-        step.into_iter().for_each(|step| store.apply(Intent::TakeStep(step)));
+        store.apply(step.map_or(Intent::CrashLeader, Intent::TakeStep));
         store
     })
 }
@@ -177,13 +177,14 @@ fn each_moment_of_an_offered_step_stays_long_enough_to_be_read() {
                 Some((last, ms)) if *last == text => *ms += TICK_MS,
                 _ => shown.push((text, TICK_MS)),
             }
-            assert_eq!(store.result_lines().is_some(), store.before_run().is_some());
+            assert!(store.result_lines().is_none());
             store.apply(Intent::Tick(TICK_MS));
         }
         assert!(store.is_held());
         assert!(shown.iter().map(|(_, ms)| ms).sum::<u32>() <= 30_000, "{shown:?}");
         shown.retain(|(text, _)| text.trim() != highwater_messages::moments::awaited(store.lang));
-        assert_eq!(shown.len(), positions(&store).len());
+        let is_wait = |text: &str| text.contains(store.lang.pick("하트비트", "heartbeat"));
+        assert_eq!(shown.iter().filter(|it| !is_wait(&it.0)).count(), positions(&store).len());
         // The result stays until the user goes on.
         for (text, ms) in &shown[..shown.len() - 1] {
             let words = text.split_whitespace();
@@ -222,7 +223,7 @@ fn the_arrows_and_playback_without_motion_reach_every_moment() {
 #[test]
 fn a_link_opens_its_step_and_offers_the_next() {
     let mut store = open("", En);
-    assert_eq!(store.moment().unwrap().kind, MomentKind::Append);
+    store.apply(Intent::CrashLeader);
     for number in 1..=8 {
         let Offer::Step(step) = store.offer() else { panic!("step {number} is not offered") };
         store.apply(Intent::TakeStep(step));
@@ -232,7 +233,7 @@ fn a_link_opens_its_step_and_offers_the_next() {
         store = open(&link, En);
         assert_eq!((store.shown_step().map(Step::number), store.is_held()), (Some(number), true));
     }
-    assert!(matches!(store.offer(), Offer::BreakIt));
+    assert!(matches!(store.offer(), Offer::RunOn));
 }
 
 #[test]

@@ -21,7 +21,9 @@ fn a_record_its_rejection_its_retry_and_its_ack_move_with_its_name() {
     for position in 0..run.len() {
         let scene = SceneSnapshot::of(&run.state_at(position), &[]);
         let drawing = Diagram::of(&scene, &subject, size, Lang::En).draw();
-        for shape in packet_shapes(&run, position, run.time_at(position) * 1_000, &drawing) {
+        let [_, packets] = packet_shapes(&run, position, run.time_at(position) * 1_000, &drawing);
+        let Shape::Group(packets) = packets else { panic!("{packets:?}") };
+        for shape in packets.shapes {
             let Shape::Group(group) = shape else { panic!("{shape:?}") };
             let [_, Shape::Text { text, .. }] = &group.shapes[..] else { panic!("{group:?}") };
             texts.push(text.clone());

@@ -20,7 +20,7 @@ use highwater_trials::comparison::{FailureResults, FailureScenario};
 
 use crate::tradeoffs::play_table;
 
-/// Every step of one setting from 3 / 2 / all.
+/// Every step of one setting from the usual settings.
 pub(crate) const STEPS: [&str; 9] =
     ["rf=1", "rf=2", "rf=4", "rf=5", "min=1", "min=3", "unclean=on", "acks=1", "acks=0"];
 const PHONE: PictureSize = PictureSize { width: 368, height: 316 };
@@ -142,7 +142,7 @@ fn the_result_of_a_failure_covers_the_whole_run() {
         let (run, case) =
             (play(&Rc::new(failure.scenario()), step), format!("{} {step}", failure.name));
         let result = RunResult::of(&run).unwrap();
-        assert_eq!(said(&result).contains("nothing is lost"), run.outcome().lost == 0, "{case}");
+        assert_eq!(said(&result).contains("No record is lost"), run.outcome().lost == 0, "{case}");
         assert_eq!(result.now.record.is_some(), has_lost_from_a_log(&run), "{case}");
         assert_shows_its_record(&run, &result.now, false, &case);
     }
@@ -154,13 +154,13 @@ fn the_steps_show_a_gain_and_a_cost_of_each_setting_and_end_at_what_to_set() {
     let latest = Settings::read("kafka=4.4").unwrap();
     let mut step = Step::first(Some(Failure::COMPARED[0].name), None);
     for (gain, cost) in [
-        ("acks in 25 ms instead of 45 ms", "1 acknowledged record is lost (#E)"),
+        ("an ack takes 25 ms instead of 45 ms", "1 acknowledged record is lost (#E)"),
         ("less storage (1×", "everything"),
         ("less storage (2×", "writes fail"),
         ("the write outage begins later", "8 acknowledged records are lost"),
-        ("nothing is lost", "writes stop"),
+        ("no record is lost", "writes stop"),
         ("none", "writes fail"),
-        ("no need to wait until broker 0 returns", "20 acknowledged records are lost"),
+        ("need not wait until broker 0 returns", "20 acknowledged records are lost"),
     ] {
         let (failure, settings) = (named(step.failure()), step.settings(&latest));
         let now = Timeline::run(Rc::clone(&failure.scenario), settings).unwrap();
@@ -188,7 +188,10 @@ fn before_any_fault_there_is_one_picture() {
 #[test]
 fn a_run_that_skips_a_fault_claims_no_gain() {
     let text = own_faults("stop followers crash", "rf=1").unwrap();
-    assert!(text.contains("can’t be compared") && !text.contains("nothing is lost"), "{text}");
+    assert!(
+        text.contains("can’t be compared") && !text.to_lowercase().contains("no record is lost"),
+        "{text}"
+    );
 }
 
 #[test]
@@ -205,7 +208,7 @@ fn a_script_without_traffic_holds_at_its_end() {
     let result = compare(&old, &new).unwrap();
     assert_eq!((result.before().unwrap().position, result.now.position), (old.len(), new.len()));
     assert!(
-        said(&result).starts_with("Gain: nothing is lost (before: 1 lost)"),
+        said(&result).starts_with("Gain: no record is lost (before: 1 lost)"),
         "{}",
         said(&result)
     );
@@ -237,7 +240,11 @@ fn settings_that_reject_every_write_get_no_credit_for_losing_nothing() {
     let settings = ["kafka=2.8", "kafka=2.8&min=4"].map(|it| Settings::read(it).unwrap());
     let [before, now] = settings.map(|it| Timeline::run(Rc::clone(&scenario), it).unwrap());
     let text = said(&compare(&before, &now).unwrap());
-    assert!(text.contains("no write ever succeeds") && !text.contains("nothing is lost"), "{text}");
+    assert!(
+        text.contains("no write ever succeeds")
+            && !text.to_lowercase().contains("no record is lost"),
+        "{text}"
+    );
     let failures = FailureResults::scenarios(None);
     let table = play_table(&failures, settings[1], settings[0]).unwrap();
     assert!(table.survival(En).contains("no write succeeds"));
@@ -377,7 +384,7 @@ fn the_summary_says_that_minimum_3_fails_writes_on_an_ordinary_day() {
     for (min, fails) in [(2, false), (3, true)] {
         let settings = Settings::read(&format!("kafka=4.4&min={min}")).unwrap();
         let table = play_table(&failures, settings, settings).unwrap();
-        assert_eq!(table.survival(En).contains("Writes fail in 1 of the everyday"), fails);
+        assert_eq!(table.survival(En).contains("Writes fail in 1 of the failures"), fails);
     }
 }
 

@@ -141,6 +141,7 @@ fn a_result_rests_on_the_picture_of_its_outage_or_its_wait() {
     let [range, cooperative] = store.contrast().unwrap().sides;
     assert_eq!((range.is_shown, cooperative.is_shown), (true, false));
     store.apply(Intent::Try(cooperative.settings));
+    store.apply(Intent::ToResult);
     assert!(store.is_held() && store.sentences().unwrap()[0].contains("stopped every member"));
     let waiting = [Which::Before, Which::Now].map(|which| {
         let (run, position) = store.shown(which);
@@ -220,9 +221,9 @@ fn two_runs_that_agree_share_one_sentence() {
 #[test]
 fn the_result_of_a_loss_rests_on_the_isr_that_its_sentence_names() {
     for (step, cause, isr) in
-        [(Step::MinimumOne, "with 1 in sync", 1), (Step::Unclean, "An unclean election", 2)]
+        [(Step::MinimumOne, "the ISR had 1", 1), (Step::Unclean, "An unclean election", 2)]
     {
-        let store = open("playground?kafka=4.4", [Intent::TakeStep(step)]);
+        let store = open("playground?kafka=4.4", [Intent::TakeStep(step), Intent::ToResult]);
         let (run, position) = store.shown(Which::Now);
         let sentence = &store.sentences().unwrap()[1];
         assert!(sentence.contains(cause), "{sentence}");

@@ -124,7 +124,7 @@ fn a_slider_replays_the_users_actions_and_a_link_restores_them() {
 
 #[test]
 fn a_run_that_is_left_alone_starts_over_with_its_settings_and_says_so() {
-    let mut store = open(HEALTHY, [Intent::ReducedMotion(false), set("rf=2")]);
+    let mut store = open(HEALTHY, [Intent::ReducedMotion(false), set("rf=2"), crash(2)]);
     to_second(&mut store, 910);
     store.apply(Intent::TogglePlay);
     assert_eq!(store.notice, None);
@@ -149,7 +149,7 @@ fn time_goes_on_while_the_producer_is_down() {
 
 #[test]
 fn a_change_that_stops_writes_has_that_as_its_cost() {
-    let intents = [crash(1), crash(2), Intent::SeekTime(20_000), set("rf=3")];
+    let intents = [crash(1), crash(2), Intent::SeekTime(20_000), set("rf=3"), Intent::ToResult];
     let result = crate::intents::result(&open("playground?kafka=4.4&rf=5", intents));
     assert!(result.contains("Cost: writes stop until"), "{result}");
 }

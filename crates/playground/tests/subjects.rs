@@ -191,6 +191,11 @@ fn each_picture_shows_what_its_sentences_name() {
             if (forward.gains(), forward.costs()) != (back.costs(), back.gains()) {
                 found.push("swapping the sides does not swap gain and cost".to_owned());
             }
+        } else if store.runs().has_no_effect() {
+            let [before, now] = [&former, store.timeline()].map(|run| run.outcome().lost);
+            if (before > 0) != (now > 0) {
+                found.push("a change that decides a loss is said to have no effect".to_owned());
+            }
         } else if store.notice.is_none() && former.outcome() != store.timeline().outcome() {
             found.push("the change is not compared".to_owned());
         }

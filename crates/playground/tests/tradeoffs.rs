@@ -126,20 +126,20 @@ fn compare<'a>(scenarios: &'a [FailureScenario], text: &str) -> FailureResults<'
 fn the_sentence_names_gain_and_cost() {
     let scenarios = FailureResults::scenarios(None);
     for (text, gain, cost) in [
-        ("acks=1", "acks in 20 ms instead of 40 ms", "a new loss"),
-        ("acks=0", "no wait for acks", "a new loss"),
-        ("rf=2", "less storage (2× instead of 3×)", "a new loss"),
-        ("rf=4", "a loss avoided", "more storage (4× instead of 3×)"),
-        ("min=1", "shorter write outages", "a new loss"),
-        ("min=3", "a loss avoided by holding back writes", "longer write outages"),
-        ("unclean=on", "shorter write outages", "a new loss"),
+        ("acks=1", "an ack takes 20 ms instead of 40 ms", "records are now lost"),
+        ("acks=0", "waits for no ack", "records are now lost"),
+        ("rf=2", "less storage (2× instead of 3×)", "records are now lost"),
+        ("rf=4", "no longer lost", "more storage (4× instead of 3×)"),
+        ("min=1", "writes resume sooner", "records are now lost"),
+        ("min=3", "writes are held back", "writes stop for longer"),
+        ("unclean=on", "writes resume sooner", "records are now lost"),
     ] {
         let sentence = compare(&scenarios, text).sentence(Lang::En);
         let (gains, costs) = sentence.split_once("Cost:").expect(&sentence);
         assert!(gains.contains(gain) && costs.contains(cost), "{sentence}");
     }
     let usual = compare(&scenarios, "rf=3").sentence(Lang::En);
-    assert_eq!(usual, "No loss in 5 of 5 everyday failures and 4 of 6 disasters.");
+    assert_eq!(usual, "With these settings, records are lost in 2 of 11 failures.");
 }
 
 #[test]
@@ -203,17 +203,20 @@ fn a_change_that_makes_no_difference_leads_to_a_failure_where_it_does() {
 #[test]
 fn the_line_below_a_control_follows_its_value() {
     let costs = |text| Costs::of(&failure("playground"), &settings(text), Lang::En);
-    assert!(costs("rf=5").rf.contains("5× storage"));
-    assert!(costs("rf=5&min=3").min_isr.contains("3 replicas down stop writes"));
-    assert!(costs("min=3").min_isr.contains("any replica down"));
+    assert!(costs("rf=5").rf.contains("stored on 5 brokers"));
+    assert!(costs("rf=5&min=3").min_isr.contains("stop if 3 of its brokers"));
+    assert!(costs("min=3").min_isr.contains("even one of them"));
     // Since 3.7 the high watermark stops below the minimum.
-    assert!(costs("acks=1").min_isr.contains("acks=1 writes go on uncommitted"));
-    assert!(costs("acks=1&gen=kip320").min_isr.contains("Does not hold back"));
-    assert!(costs("").acks.starts_with("40 ms") && costs("acks=1").acks.starts_with("20 ms"));
+    assert!(costs("acks=1").min_isr.contains("consumers have to wait"));
+    assert!(costs("acks=1&gen=kip320").min_isr == "acks=1 ignores this minimum.");
+    assert!(costs("").acks.contains("40 ms") && costs("acks=1").acks.contains("20 ms"));
     // Kafka caps the minimum at the replication factor since 3.7.
     assert!(costs("min=4&gen=kip320").min_isr.contains("every write fails"));
     assert_eq!(costs("min=4").min_isr, costs("min=3").min_isr);
-    assert_eq!(costs("unclean=on&kafka=3.6").unclean, "Ignored by KRaft before 3.9");
+    assert_eq!(
+        costs("unclean=on&kafka=3.6").unclean,
+        "KRaft ignores this setting before Kafka 3.9."
+    );
 }
 
 #[test]

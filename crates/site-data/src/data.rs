@@ -29,6 +29,7 @@ pub(crate) fn write(folder: &Path) -> Result<(), Box<dyn Error>> {
             "groups": library::groups(lang),
             "myths": myths::all(lang),
             "challenges": Value::from_iter(challenge::ALL.iter().map(|it| (it.id, it.title(lang)))),
+            "challengeIds": Vec::from_iter(challenge::ALL.iter().map(|it| it.id)),
             "lostSite": lost_site::columns(lang)?,
             "settingsTable": card::html(lang, lang.pick("", "../")),
             "searchEntries": search::entries(lang),

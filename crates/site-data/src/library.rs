@@ -41,7 +41,8 @@ fn cards(group: &LibraryGroup, variant_of: Option<&str>, lang: Lang) -> Value {
 pub(crate) fn other_pages(lang: Lang) -> [(String, [SiteText; 3]); 3] {
     [
         (
-            lang.pick("learn.html?lang=ko#settings", "en/learn.html#settings").to_owned(),
+            lang.pick("learn-failures.html?lang=ko#settings", "en/learn-failures.html#settings")
+                .to_owned(),
             [SiteText::SettingsLink, SiteText::SettingsSummary, SiteText::SettingsKeywords],
         ),
         (

@@ -5,7 +5,7 @@ use std::path::Path;
 use std::rc::Rc;
 use std::{fs, io};
 
-use highwater_figure::{Figure, Film, Palette, STYLE, without_unused_rules};
+use highwater_figure::{Figure, Film, Palette, STYLE, Take, without_unused_rules};
 use highwater_messages::Lang;
 use highwater_messages::site::SiteText;
 use highwater_scenario::{Text, library};
@@ -33,7 +33,7 @@ pub(crate) fn write_pictures(
             fs::write(folder.join(format!("{slug}{suffix}.svg")), without_unused_rules(&svg))
         };
         write("", film.playing())?;
-        write("-1", film.still(0).unwrap_or_default())?;
+        write("-1", film.still(figure.take().map_or(0, Take::opening_scene)).unwrap_or_default())?;
         write("-card", film.still(decisive_scene(figure)).unwrap_or_default())?;
     }
     Ok(())
@@ -82,7 +82,7 @@ fn page_texts(slug: &str, figure: &Figure, lang: Lang) -> Value {
         "settings": Some(figure.current_settings().write()).filter(|it| !it.is_empty()),
         "kafka": versions(figure),
         "controls": Vec::from_iter(figure.relevant_controls().iter().map(|it| it.key())).join(","),
-        "firstCaption": figure.take().map(|take| take.text(0, lang)),
+        "firstCaption": figure.take().map(|take| take.text(take.opening_scene(), lang)),
     })
 }
 

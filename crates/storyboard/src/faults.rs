@@ -60,7 +60,7 @@ pub fn has_fault(run: &Timeline) -> bool {
 }
 
 /// The commands that the user has added to a script.
-pub(crate) fn user_actions(run: &Timeline) -> impl Iterator<Item = &Executed> {
+pub fn user_actions(run: &Timeline) -> impl Iterator<Item = &Executed> {
     let first = run.model().script().iter().find(|statement| statement.is_user_action);
     run.executed().iter().filter(move |done| {
         done.action.command().is_some() && first.is_some_and(|first| first.line <= done.line)

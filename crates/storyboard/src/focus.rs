@@ -32,7 +32,7 @@ pub fn of(runs: &[&Timeline], question: Option<Question>) -> Focus {
         _ => {}
     }
     if !is_script {
-        focus.timeouts = timeouts::of_failure(runs.len(), question);
+        focus.timeouts = timeouts::of_failure(runs, question);
     }
     if runs.iter().any(|run| run.last().ledger().has_transactions()) {
         focus.notes.insert(0, RecordNote::Transaction);

@@ -62,10 +62,6 @@ pub struct RunMoment {
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum MomentKind {
-    /// The three parts of the healthy write with which the page opens.
-    Append,
-    Fetch,
-    Commit,
     /// The cluster before anything has failed.
     Healthy,
     Write,
@@ -84,16 +80,9 @@ pub enum MomentKind {
 }
 
 impl Moments {
-    /// The moments of one run or two. They begin with the first healthy write after the time `introduction`.
+    /// The moments of one run or two.
     #[must_use]
-    pub fn new(
-        before: Option<&Timeline>,
-        now: &Timeline,
-        result: &RunResult,
-        introduction: Option<Millis>,
-    ) -> Moments {
-        let introduction = if before.is_none() { introduction } else { None };
-        let has_introduction = introduction.is_some();
+    pub fn new(before: Option<&Timeline>, now: &Timeline, result: &RunResult) -> Moments {
         let followed = choice::record(before, now, result);
         let observer = |(run, side): (_, &Side)| {
             let partition = side.subject.partition;
@@ -108,26 +97,24 @@ impl Moments {
         let (before, now) = (before.map(|_| &observers[0]), &observers[observers.len() - 1]);
 
         let mut list = match result.start {
-            Some(_) => introduction.and_then(|time| now.introduction(time)).unwrap_or_default(),
+            Some(_) => Vec::new(),
             None => script::of_events(before.map(|before| before.run), now.run, &result.cause),
         };
         for (kind, period) in choice::periods(&observers, result) {
             let observe = |observer: &Observer<'_>| observer.at(kind, &period);
-            if !(has_introduction && matches!(kind, MomentKind::Write | MomentKind::Healthy)) {
-                list.push(Moment {
-                    kind,
-                    at: *period.end(),
-                    only_in: before.and_then(|before| {
-                        match [before, now].map(|observer| observer.has(kind, &period)) {
-                            [true, false] => Some(Which::Before),
-                            [false, true] => Some(Which::Now),
-                            _ => None,
-                        }
-                    }),
-                    before: before.map(observe),
-                    now: observe(now),
-                });
-            }
+            list.push(Moment {
+                kind,
+                at: *period.end(),
+                only_in: before.and_then(|before| {
+                    match [before, now].map(|observer| observer.has(kind, &period)) {
+                        [true, false] => Some(Which::Before),
+                        [false, true] => Some(Which::Now),
+                        _ => None,
+                    }
+                }),
+                before: before.map(observe),
+                now: observe(now),
+            });
         }
         let mut list = script::with_captions(list, before.map(|before| before.run), now.run);
         // The steps of a script are about whatever its captions and events name, and are drawn in the result's partition.
@@ -202,11 +189,6 @@ impl Moments {
         matches!(&self.list[..], [.., last, result] if result.now.position < last.now.position)
     }
 
-    #[must_use]
-    pub fn has_introduction(&self) -> bool {
-        self.list[0].kind == MomentKind::Append
-    }
-
     /// The index of the moment at a position of the present run.
     #[must_use]
     pub fn index_at(&self, position: usize) -> Option<usize> {
@@ -269,9 +251,6 @@ impl Moment {
 
     fn title_of_kind(&self, lang: Lang) -> String {
         match self.kind {
-            MomentKind::Append => words::title_append(lang),
-            MomentKind::Fetch => words::title_fetch(lang),
-            MomentKind::Commit => words::title_commit(lang),
             MomentKind::Copies => words::title_copies(lang),
             MomentKind::Healthy => words::title_healthy(lang),
             MomentKind::Write => match (&self.now.subject.record, &self.before) {
@@ -318,18 +297,12 @@ impl Moment {
 
     /// Whether the record travels just before this moment, which is then approached in slow motion.
     pub fn shows_messages(&self) -> bool {
-        matches!(
-            self.kind,
-            MomentKind::Append
-                | MomentKind::Fetch
-                | MomentKind::Commit
-                | MomentKind::Write
-                | MomentKind::Step
-        ) || self
-            .before
-            .iter()
-            .chain([&self.now])
-            .any(|run| run.statements.contains(&Statement::SendsAgain))
+        matches!(self.kind, MomentKind::Write | MomentKind::Step)
+            || self
+                .before
+                .iter()
+                .chain([&self.now])
+                .any(|run| run.statements.contains(&Statement::SendsAgain))
     }
 }
 

@@ -2,6 +2,7 @@
 //! results and scenes from here.
 
 mod moments;
+mod no_effect;
 mod recovery;
 mod scenes;
 mod text;
@@ -38,14 +39,27 @@ pub enum Which {
 pub struct Before {
     /// Both runs play the present script.
     pub setup: Setup,
-    /// Whether the run gets a picture once something has failed. Otherwise it is played only for a sentence.
-    pub is_drawn: bool,
+    pub drawn: Drawn,
+}
+
+/// Whether the run before gets a picture once something has failed.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum Drawn {
+    Always,
+    /// Unless traffic fares alike in both runs.
+    IfDifferent,
+    /// The run is played only for a sentence.
+    Never,
 }
 
 impl Before {
     #[must_use]
     pub fn drawn(setup: Setup) -> Before {
-        Before { setup, is_drawn: true }
+        Before { setup, drawn: Drawn::Always }
+    }
+
+    fn needs_frames(&self) -> bool {
+        self.drawn != Drawn::Never
     }
 
     fn differs_from(&self, now: &Timeline) -> bool {
@@ -55,7 +69,7 @@ impl Before {
     /// `None` if the cluster can't start.
     fn play(self, script: &Rc<Scenario>) -> Option<PlayedBefore> {
         let Setup { scenario, settings } = self.setup.playing(script);
-        let play = if self.is_drawn { Timeline::run } else { Timeline::run_to_end };
+        let play = if self.needs_frames() { Timeline::run } else { Timeline::run_to_end };
         let run = play(scenario, settings).ok()?;
         Some(PlayedBefore { choice: self, script: Rc::clone(script), run })
     }
@@ -88,8 +102,6 @@ pub struct Storyboard {
     moments: OnceCell<Moments>,
     /// The same for the focus of the pictures.
     focus: OnceCell<Focus>,
-    /// The time of the healthy write with which the moments begin, if they are to introduce replication.
-    pub introduction: Option<Millis>,
 }
 
 /// A result for undo. That of a live run depends on how far the run was recorded, which a replay does not know.
@@ -109,7 +121,6 @@ impl Storyboard {
             judged_until: 0,
             moments: OnceCell::new(),
             focus: OnceCell::new(),
-            introduction: None,
         }
     }
 
@@ -122,7 +133,7 @@ impl Storyboard {
     #[must_use]
     pub fn missing_before(&self, wanted: &Before, script: &Rc<Scenario>) -> Option<Setup> {
         let is_known = self.before.as_ref().is_some_and(|known| known.is(wanted, script));
-        (wanted.is_drawn && !is_known).then(|| wanted.setup.playing(script))
+        (wanted.needs_frames() && !is_known).then(|| wanted.setup.playing(script))
     }
 
     /// Takes that run, once it has been played.
@@ -140,7 +151,12 @@ impl Storyboard {
 
     /// Plays the run before unless it is known, selects a cluster, and judges the runs. A single run gets a result only
     /// if it `needs_result`.
-    pub fn update(&mut self, before: Option<Before>, selected: Option<Site>, needs_result: bool) {
+    pub fn update(
+        &mut self,
+        before: Option<Before>,
+        selected: Option<Site>,
+        mut needs_result: bool,
+    ) {
         self.play_before(before);
         self.show(selected);
         (self.change, self.result, self.moments, self.focus) = Default::default();
@@ -148,12 +164,17 @@ impl Storyboard {
             && self.now.follows_script()
             && before.differs_from(&self.now)
         {
-            if before.is_drawn {
+            if before.needs_frames() {
                 run.extend_until(self.now.last().now());
                 self.now.extend_until(run.last().now());
             }
             let change = self.change.insert(Rc::new(Change::new(run, &self.now)));
-            if before.is_drawn {
+            let is_alike = before.drawn == Drawn::IfDifferent
+                && self.now.is_live()
+                && change.comparison.not_comparable.is_none()
+                && !change.comparison.changes_outcome();
+            needs_result |= is_alike;
+            if before.needs_frames() && !is_alike {
                 self.result = RunResult::of_change(run, &self.now, Rc::clone(change)).map(Rc::new);
             }
         }
@@ -174,8 +195,8 @@ impl Storyboard {
     /// Restores a result that was saved from the same runs.
     pub fn restore_result(&mut self, saved: SavedResult) {
         if saved.judged_until != self.judged_until {
-            self.extend_until(saved.judged_until);
             (self.change, self.result) = (saved.change, Some(saved.result));
+            self.extend_until(saved.judged_until);
             self.judged_until = saved.judged_until;
             (self.moments, self.focus) = Default::default();
         }
@@ -203,7 +224,7 @@ impl Storyboard {
         match (selected, &self.before) {
             (Some(site), _) => site,
             (None, Some(before))
-                if before.choice.is_drawn && before.choice.differs_from(&self.now) =>
+                if before.choice.needs_frames() && before.choice.differs_from(&self.now) =>
             {
                 differing_site(&before.run, &self.now)
             }
@@ -215,7 +236,8 @@ impl Storyboard {
     /// Records live runs up to a time. Their result stays as it is.
     pub fn extend_until(&mut self, time: Millis) {
         self.now.extend_until(time);
-        if let Some(before) = self.before.as_mut().filter(|before| before.choice.is_drawn) {
+        let is_drawn = self.drawn_before().is_some();
+        if let Some(before) = self.before.as_mut().filter(|_| is_drawn) {
             before.run.extend_until(self.now.last().now());
         }
     }

@@ -255,7 +255,7 @@ export class FigureElement extends HTMLElement implements HighwaterFigure {
     this.playback = playback;
     this.resize();
     this.frame.replaceChildren(...playback.view.children);
-    playback.go(Number(attributes.moment ?? attributes.scene));
+    playback.open(attributes.moment ?? attributes.scene);
     if (hadFocus) playback.view.focus();
   }
 

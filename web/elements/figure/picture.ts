@@ -36,16 +36,16 @@ export class Picture {
     this.root.addEventListener("keydown", (event) => ["Enter", " "].includes(event.key) && press(event));
   }
 
-  private drawn?: { scene: number; step: number; compared: boolean; width: number; height: number };
+  private drawn?: { scene: number; step: number; compared: boolean; width: number; height: number; grownHeight: number };
 
   draw(scene: number, step: number, compared = false): void {
+    this.root.classList.remove("tall");
     const { clientWidth: width, clientHeight: height } = this.root;
-    this.drawn = { scene, step, compared, width, height };
     this.root.innerHTML = this.player.picture(scene, step, width, height, compared);
     this.root.firstElementChild?.setAttribute("role", "group");
-    // The details that a scenario shows can need more height than the figure has.
+    // Two runs or many replicas can need more height than the figure has.
     this.root.classList.toggle("tall", Number(this.root.firstElementChild?.getAttribute("height")) > height);
-    this.revealNewRun();
+    this.drawn = { scene, step, compared, width, height, grownHeight: this.root.clientHeight };
     for (const mark of this.root.querySelectorAll(FOCUSABLE)) {
       mark.setAttribute("role", "button");
       mark.setAttribute("tabindex", "0");
@@ -64,29 +64,16 @@ export class Picture {
     if (focused >= 0) marks().at(focused)?.focus({ preventScroll: true });
   }
 
-  /**
-   * The caption is about the new run, so a picture that has to scroll begins there if that run would be mostly hidden.
-   * It scrolls further if the marked part of that run is still hidden.
-   */
-  private revealNewRun(): void {
-    const { root } = this;
-    const frame = root.getBoundingClientRect();
-    const [run, marked] = ["[data-run=now]", "[data-run=now] .differs"].map((selector) => root.querySelector(selector)?.getBoundingClientRect());
-    const toRun = run && run.top + run.height / 2 > frame.bottom ? run.top - frame.top : 0;
-    const distance = Math.max(toRun, marked ? marked.bottom - frame.bottom : 0);
-    if (distance > 0) root.scrollTop += distance * root.clientHeight / frame.height;
-  }
-
   /** Redraws if the available size has changed. */
   resize(): void {
     if (!this.drawn) return;
-    const { scene, step, compared, width, height } = this.drawn;
-    if (width !== this.root.clientWidth || height !== this.root.clientHeight) this.draw(scene, step, compared);
+    const { scene, step, compared, width, grownHeight } = this.drawn;
+    if (width !== this.root.clientWidth || grownHeight !== this.root.clientHeight) this.draw(scene, step, compared);
   }
 
   /** Plays one step in `duration` ms: messages travel, then the state changes. */
   async animate(scene: number, step: number, duration: number, signal: AbortSignal): Promise<void> {
-    const movements = this.player.movements(scene, step, this.root.clientWidth, this.root.clientHeight);
+    const movements = this.drawn ? this.player.movements(scene, step, this.drawn.width, this.drawn.height) : [];
     const travel = movements.length > 0 ? duration * 0.8 : 0;
     this.root.firstElementChild?.insertAdjacentHTML("beforeend", movements.map(({ svg }) => svg).join(""));
     const shapes = this.root.querySelectorAll(".fly");

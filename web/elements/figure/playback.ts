@@ -86,7 +86,7 @@ export class Playback {
     if (this.isAnimating || this.showsCorrection) return this.show();
     if (this.scene + 1 === this.outline.scenes.length) return this.go(1);
     const question = this.phase === "question" ? undefined : this.player.question(this.scene + 1);
-    if (!question) return this.advance();
+    if (!question) return this.advance(true);
     this.phase = "question";
     this.view.ask(question, (choice) => this.answer(question, choice));
     // The premise takes some of its height.
@@ -95,6 +95,14 @@ export class Playback {
 
   back(): void {
     this.go(this.state.scene - 1);
+  }
+
+  /** Shows the scene that an attribute names, or else the first with records. */
+  open(scene?: string): void {
+    if (scene !== undefined) return this.go(Number(scene));
+    const { opening, start } = this.outline;
+    this.go(opening + 1);
+    if (opening > 0) this.showCaption(element("small", { class: "start" }, ...withCode(start)));
   }
 
   /** Shows a scene, counted from 1. */
@@ -221,13 +229,15 @@ export class Playback {
     this.view.setCaption(...prefix, element("b", {}, ...withCode(lead)), ...withCode(rest));
   }
 
-  private async advance(): Promise<void> {
+  /** The caption of an answer or of a result waits for the end of the animation, which it would give away. */
+  private async advance(hasCaption: boolean): Promise<void> {
     this.handover?.leaveScene();
     this.scene += 1;
     this.phase = "animation";
     this.animation = new AbortController();
     const { signal } = this.animation;
     const steps = reducedMotion.matches ? 0 : this.outline.scenes[this.scene].steps;
+    if (steps > 0 && hasCaption) this.announce();
     // Only the module can animate the messages, so the next scene needs it.
     if (steps > 0) this.handover?.prepare();
     const [first, stepMs] = this.module ? [0, clamp(SCENE_MS / steps, STEP_MIN_MS, STEP_MAX_MS)] : [Math.max(steps - 1, 0), STORED_STEP_MS];
@@ -238,12 +248,17 @@ export class Playback {
     this.show();
   }
 
+  private announce(): void {
+    if (this.outline.result?.scene === this.scene) this.view.setCaption();
+    else this.showCaption();
+  }
+
   private async answer({ text, choices }: Question, choice: number): Promise<void> {
     const { outline } = this;
     const scene = this.scene + 1;
     const feedback = this.player.judge(scene, choice);
     this.view.setCaption(element("b", {}, text), ` ${choices[choice]}`);
-    await this.advance();
+    await this.advance(false);
     // The feedback is about one scene of one side, which the user may have left.
     if (!feedback || this.scene !== scene || this.outline !== outline) return;
     if (feedback.correct) return this.showCaption(element("b", { class: "right" }, "✓ "));

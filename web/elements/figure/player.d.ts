@@ -5,6 +5,10 @@ declare module "wasm:player" {
     sides: string[];
     side: number;
     scenes: Scene[];
+    /** The scene on which the figure opens, counted from 0. */
+    opening: number;
+    /** What the first scene says, for a reader who has not seen it. */
+    start: string;
     /** The attribute that names one of these scenes. */
     counter: "scene" | "moment";
     settings: string;

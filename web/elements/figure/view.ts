@@ -80,10 +80,16 @@ export class View {
 
   setCaption(...content: Content[]): void {
     const { caption } = this;
+    const paragraph = element("p", {}, ...content);
+    // A screen reader would read an equal caption again.
+    const isSame = caption.childElementCount === 1 && paragraph.isEqualNode(caption.firstChild) && !paragraph.querySelector("button");
+    const overflows = () => caption.clientHeight < caption.scrollHeight;
     caption.classList.remove("long", "longest");
-    caption.replaceChildren(element("p", {}, ...content));
+    if (!isSame) caption.replaceChildren(paragraph);
     // A long caption gets a smaller font instead of being clipped.
-    for (const size of ["long", "longest"]) caption.classList.toggle(size, caption.clientHeight < caption.scrollHeight);
+    caption.classList.toggle("long", overflows());
+    if (overflows()) caption.querySelector(".start")?.remove();
+    caption.classList.toggle("longest", overflows());
   }
 
   ask({ premise, text, choices }: Question, onAnswer: (choice: number) => unknown): void {

@@ -37,7 +37,7 @@ A SOURCE is a .hw file, a Markdown file with hw blocks, a folder of those, or a 
 Options of render:
   -o, --output FILE     Write one picture to this file instead of standard output
       --out-dir FOLDER  Write NAME.svg for NAME.hw, and NAME-1.svg, NAME-2.svg, ... for NAME.md
-      --moment N        Draw this scene; by default the block's, or the first
+      --moment N        Draw this scene; by default the block's, or the first with records
       --scene N         The same, but a text without captions has a scene for each of its first events
       --animated        Animate all scenes
       --narrow          Lay the picture out for a phone

@@ -5,7 +5,7 @@ import { gunzipSync } from "node:zlib";
 import { type FigureSource, resolveBlock } from "../../publish/note/library.ts";
 import { type Attributes, parseAttributes, toRenderOptions } from "./attributes.ts";
 import type { Block } from "./blocks.ts";
-import { check, checkControls, cleanText, libraryFigures, loadSync, render, warnings } from "./engine.ts";
+import { check, checkControls, cleanText, draw, libraryFigures, loadSync, warnings } from "./engine.ts";
 import { messageOf } from "./error.ts";
 import type { Picture, Problem } from "./types.ts";
 
@@ -39,13 +39,13 @@ export function compile(block: Block, { defaults, overrides, animated, narrow, o
     const written = cleanText(block.text);
     const { text, attributes } = resolveBlock(written, { ...defaults, ...own, ...overrides }, libraryFigures);
     if (attributes.controls) checkControls(attributes.controls);
-    const options = { ...toRenderOptions({ ...(!attributes.scene && { moment: "1" }), ...attributes }), narrow, ...(animated && { animated, scene: undefined, moment: undefined }) };
+    const options = { ...toRenderOptions(attributes), narrow, ...(animated && { animated, scene: undefined, moment: undefined }) };
     // The lines of a library figure are not in the author's file.
     const problems = check(text, options.settings).map((problem) => (text === written ? problem : { ...problem, line: 1 }));
     const isInvalid = problems.some(({ column }) => column !== undefined);
     if (!isInvalid) onWarnings?.(warnings(text, written, attributes.settings, attributes.controls));
     if (problems.length > 0) return { problems, isInvalid };
-    return { text, picture: render(text, options), attributes };
+    return { text, picture: draw(text, options), attributes };
   } catch (error) {
     // The error of `cleanText` begins with its place.
     const place = /^(\d+):(\d+): (.*)/.exec(messageOf(error));

@@ -98,13 +98,16 @@ export function stress(options: StressOptions = {}): StressReport {
   })) as StressReport;
 }
 
-export function render(text: string, options: RenderOptions = {}): Picture {
+export const render = (text: string, options: RenderOptions = {}): Picture => draw(text, options, 1);
+
+/** Without a default scene, it draws the one on which a figure opens. */
+export function draw(text: string, options: RenderOptions, defaultScene?: number): Picture {
   checkNames(options, ["settings", "before", "scene", "moment", "side", "animated", "narrow", "lang", "theme"]);
   const { lang = "en", theme = "auto", animated = false, narrow = false } = options;
   const counter = options.moment === undefined ? "scene" : "moment";
   if (animated && options[counter] !== undefined) throw new TypeError(`\`${counter}\` and \`animated\` exclude each other`);
-  const scene = ordinal(counter, options[counter]) ?? 1;
-  const byEvents = counter === "scene" && !animated;
+  const scene = ordinal(counter, options[counter]) ?? defaultScene;
+  const byEvents = counter === "scene" && scene !== undefined && !animated;
   const side = ordinal("side", options.side);
   const before = options.before === undefined ? undefined : toQuery(options.before);
   return withScenario(text, (scenario) => scenario.render(toQuery(options.settings), { lang, theme, animated, narrow, scene, byEvents, side, before }));

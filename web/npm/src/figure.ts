@@ -41,7 +41,7 @@ export function toFigure(block: Block, path: string | undefined, { lang, theme }
     },
     poster: {
       src: `data:image/svg+xml;base64,${Buffer.from(picture.svg).toString("base64")}`,
-      alt: picture.captions[Number(attributes.moment ?? attributes.scene ?? 1) - 1],
+      alt: picture.captions[picture.scene - 1],
       width: "768",
       height: "430",
     },

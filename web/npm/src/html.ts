@@ -9,7 +9,7 @@ import { NOTE_CSS } from "../../publish/note/style.ts";
 import { languageOf } from "../../publish/note/syntax.ts";
 import { type Attributes, toRenderOptions } from "./attributes.ts";
 import type { CompiledFigure } from "./compile.ts";
-import { parse, releaseSettings, relevantControls, render } from "./engine.ts";
+import { draw, parse, releaseSettings, relevantControls, render } from "./engine.ts";
 import type { Source } from "./sources.ts";
 
 function readRuntime(): string {
@@ -33,6 +33,6 @@ export function scenarioPage({ text, file }: Source, overrides: Attributes): str
   const lang = overrides.lang ?? languageOf(render(text).captions.join(""));
   const controls = overrides.controls ?? (parse(text).controls.join() || relevantControls(text, settings));
   const attributes = { ...overrides, lang, settings, controls };
-  const picture = render(text, toRenderOptions(attributes));
+  const picture = draw(text, toRenderOptions(attributes));
   return singleFile({ lang, title: picture.title, body: figureWithPoster(text, attributes, picture), runtime: readRuntime() });
 }

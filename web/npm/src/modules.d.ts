@@ -22,7 +22,7 @@ declare module "wasm:api" {
     check(settings: string): import("./types.ts").Problem[];
     render(
       settings: string,
-      options: { lang: string; theme: string; animated: boolean; narrow: boolean; scene: number; byEvents: boolean; side?: number; before?: string },
+      options: { lang: string; theme: string; animated: boolean; narrow: boolean; scene?: number; byEvents: boolean; side?: number; before?: string },
     ): import("./types.ts").Picture;
     warnings(block: string, settings: string, controls?: string): import("./types.ts").Problem[];
     releaseSettings(): string;

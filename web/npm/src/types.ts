@@ -75,4 +75,6 @@ export interface Picture {
   title: string;
   /** One for each scene. */
   captions: string[];
+  /** The scene that is drawn, counted from 1. */
+  scene: number;
 }

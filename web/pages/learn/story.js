@@ -1,6 +1,6 @@
 // The story's page: words explain themselves and press what they name, a lecture shows one figure at a time.
 
-import { enableContents } from "./contents.ts";
+import { enableContents, forwardToPart } from "./contents.ts";
 import { offerToResume } from "./resume.ts";
 
 // Words: pressing one shows what the list at the end of the page says of it.
@@ -18,7 +18,7 @@ function closeNote() {
 function openNote(button) {
   closeNote();
   const { term } = button.dataset;
-  const said = document.querySelector(`[data-word="${term}"]`).nextElementSibling;
+  const said = document.getElementById(`word-${term}`).nextElementSibling;
   const element = document.createElement("span");
   element.className = "note";
   element.setAttribute("role", "status");
@@ -48,7 +48,7 @@ function explainWords() {
 
 /** What the text below a figure asks to be pressed can be pressed right there. */
 function reachFigures() {
-  for (const named of document.querySelectorAll("highwater-figure ~ p kbd")) {
+  for (const named of document.querySelectorAll("highwater-figure ~ p kbd, kbd.next")) {
     const name = named.textContent;
     const figure = named.closest("section").querySelector("highwater-figure");
     const button = document.createElement("button");
@@ -57,7 +57,8 @@ function reachFigures() {
     button.addEventListener("click", () => {
       figure.scrollIntoView({ block: "nearest" });
       const buttons = figure.shadowRoot?.querySelectorAll("button") ?? [];
-      [...buttons].find((one) => one.textContent === name)?.click();
+      if (named.classList.contains("next")) figure.next();
+      else [...buttons].find((one) => one.textContent === name)?.click();
     });
     named.replaceChildren(button);
   }
@@ -74,6 +75,9 @@ function lecture() {
   const chapters = figures.map((figure) => figure.parentElement.id);
   let at = Math.max(chapters.indexOf(location.hash.slice(1)), 0);
   let figure;
+  const link = document.querySelector("a[rel=next]");
+  const nextPart = link && new URL(link.href);
+  nextPart?.searchParams.set("lecture", "");
 
   /** Shows a chapter's figure: a new one, so that the story's own stay as they were. */
   const show = (chapter, atEnd = false) => {
@@ -93,6 +97,7 @@ function lecture() {
     if (!state) return figure.next?.();
     if (playing || untold || state.scene < state.scenes) figure.next();
     else if (at + 1 < figures.length) show(at + 1);
+    else if (nextPart) location.assign(nextPart);
   };
   const back = () => {
     if (!figure.state) return;
@@ -139,6 +144,8 @@ if (!document.documentElement.hidden) {
   const isLecture = new URLSearchParams(location.search).has("lecture");
   document.documentElement.classList.toggle("lecturing", isLecture);
   addEventListener("DOMContentLoaded", () => {
+    if (forwardToPart()) return;
+    addEventListener("hashchange", forwardToPart);
     explainWords();
     reachFigures();
     enableContents();

@@ -22,7 +22,7 @@ export class FilmControls {
   private readonly moments: HTMLElement[];
 
   constructor(private readonly film: Film, { togglePlay, step, go }: Actions) {
-    this.play = button("", togglePlay, { class: "play primary", "data-replaced-by": "play" });
+    this.play = button("", togglePlay, { class: "play", "data-replaced-by": "play" });
     const [back, forward] = [button("", () => step(-1), { "data-replaced-by": "step-back" }), button("", () => step(1), { "data-replaced-by": "step" })];
     this.setIcon(back, "back");
     this.setIcon(forward, "step");
@@ -35,6 +35,7 @@ export class FilmControls {
   }
 
   update(moment: number, isPlaying: boolean): void {
+    this.root.classList.toggle("only-pause", moment < 0);
     this.setIcon(this.play, isPlaying ? "pause" : "play");
     this.moments.forEach((choice, index) => (choice.ariaCurrent = index === moment ? "step" : null));
   }

@@ -1,18 +1,19 @@
-// Plays the first failure on the loading screen. `crates/site-data/src/opening.rs` makes the film.
+// Plays the healthy cluster on the loading screen, and its leader's crash on request. `crates/site-data/src/opening.rs` makes the film.
 
 import { FilmControls } from "./film-controls.ts";
 
 /** What differs from the frame before. */
 interface Frame {
   picture?: string;
+  arrows?: string;
   packets?: string;
   what?: string;
   why?: string;
+  counters?: string;
 }
 
 export interface Film {
-  title: string;
-  tagline: string;
+  crash: string;
   showResult: string;
   nextStep: string;
   play: string;
@@ -21,15 +22,18 @@ export interface Film {
   step: string;
   /** Each with its last frame. The last moment is the result. */
   moments: { title: string; frame: number }[];
+  /** The first frame after the press on the main button. Until that press, the frames before it repeat. */
+  crashFrame: number;
   frameMs: number;
   frames: Frame[];
 }
 
 /** As on the live page, the time in which the tab was hidden or busy is not played. */
 const TICK_MAX_MS = 200;
+const SVG = "http://www.w3.org/2000/svg";
 
-/** Whether the page will open on the first failure, and play it. */
-function opensOnFailure(): boolean {
+/** Whether the page will open on its first screen, in motion. */
+function opensInMotion(): boolean {
   const query = new URLSearchParams(location.search);
   const isPlain = !location.hash && !["embed", "view", "challenge"].some((name) => query.has(name));
   return isPlain && !matchMedia("(prefers-reduced-motion: reduce)").matches;
@@ -38,11 +42,10 @@ function opensOnFailure(): boolean {
 /** Sets the visible poster in motion, until the module has arrived and needs the processor. Without the film, it stays as it is. */
 export async function playFilm(screen: HTMLElement, arrival: AbortSignal): Promise<void> {
   const poster = [...screen.querySelectorAll<HTMLElement>(".poster")].find((it) => it.offsetParent);
-  if (!poster || !opensOnFailure()) return;
+  if (!poster || !opensInMotion()) return;
   const response = fetch(`${poster.dataset.film}?${BUILD_ID}`);
   const film = await response.then((it) => it.json() as Promise<Film>).catch(() => undefined);
-  const wasStepped = screen.querySelector("[aria-busy]");
-  if (film && !wasStepped && !arrival.aborted) new Projector(film, screen, poster, arrival).start();
+  if (film && !arrival.aborted) new Projector(film, screen, poster, arrival).start();
 }
 
 /** `web/wasm/src/page.rs` reads `data-played-ms`, `data-paused-at` and `data-wants-next` from the screen, and goes on from there. */
@@ -51,7 +54,8 @@ class Projector {
   private shown = -1;
   /** The request for the next tick, while the film plays. */
   private request?: number;
-  private readonly packets = document.createElementNS("http://www.w3.org/2000/svg", "g");
+  private readonly arrows = document.createElementNS(SVG, "g");
+  private readonly packets = document.createElementNS(SVG, "g");
   private readonly controls: FilmControls;
 
   constructor(
@@ -69,15 +73,12 @@ class Projector {
   }
 
   start(): void {
-    this.packets.classList.add("diagram");
     this.poster.className = "cluster poster playing";
-    this.part(".chips").textContent = this.film.title;
-    this.part(".film-tagline").textContent = this.film.tagline;
-    this.part("#early-step").hidden = true;
-    this.part(".figure").append(this.controls.root);
+    this.part(".controls").append(this.controls.root);
     const button = this.part("#early-next");
     button.hidden = false;
     button.addEventListener("click", () => {
+      if (!this.hasCrashed) return this.play(this.film.crashFrame);
       if (!this.hasEnded) return this.pauseAt(Infinity);
       this.screen.toggleAttribute("data-wants-next", true);
       button.setAttribute("aria-busy", "true");
@@ -85,49 +86,63 @@ class Projector {
     this.play();
   }
 
+  private get hasCrashed(): boolean {
+    return this.shown >= this.film.crashFrame;
+  }
+
   private get hasEnded(): boolean {
     return this.shown === this.film.frames.length - 1;
   }
 
-  /** The moment whose sentence is shown. */
+  /** The moment whose sentence is shown; -1 while the cluster is healthy. */
   private get moment(): number {
-    return this.film.moments.findIndex(({ frame }) => this.shown <= frame);
+    return this.hasCrashed ? this.film.moments.findIndex(({ frame }) => this.shown <= frame) : -1;
   }
 
   private part(selector: string): HTMLElement {
     return this.screen.querySelector(selector) as HTMLElement;
   }
 
-  private play(): void {
+  private play(frame = this.hasEnded ? this.film.crashFrame : Math.max(this.shown, 0)): void {
+    this.stop();
     delete this.screen.dataset.pausedAt;
-    this.tick(this.hasEnded ? 0 : (this.shown + 1) * this.film.frameMs, performance.now());
+    this.show(frame);
+    this.tick(frame * this.film.frameMs, performance.now());
+  }
+
+  private stop(): void {
+    if (this.request !== undefined) cancelAnimationFrame(this.request);
+    this.request = undefined;
   }
 
   private pauseAt(wanted: number): void {
     const moment = Math.min(Math.max(wanted, 0), this.film.moments.length - 1);
-    if (this.request !== undefined) cancelAnimationFrame(this.request);
-    this.request = undefined;
-    this.screen.dataset.pausedAt = String(moment);
-    this.show(this.film.moments[moment].frame);
+    this.stop();
+    this.screen.dataset.pausedAt = this.hasCrashed ? String(moment) : "";
+    this.show(this.hasCrashed ? this.film.moments[moment].frame : this.shown);
   }
 
-  private tick(playedMs: number, at: number): void {
+  private tick(wantedMs: number, at: number): void {
     if (this.arrival.aborted) return;
-    const frame = Math.floor(playedMs / this.film.frameMs);
-    if (frame >= this.film.frames.length - 1) return this.pauseAt(Infinity);
+    const { crashFrame, frameMs, frames } = this.film;
+    const playedMs = this.hasCrashed ? wantedMs : wantedMs % (crashFrame * frameMs);
+    const frame = Math.floor(playedMs / frameMs);
+    if (frame >= frames.length - 1) return this.pauseAt(Infinity);
     this.request = requestAnimationFrame((now) => this.tick(playedMs + Math.min(Math.max(now - at, 0), TICK_MAX_MS), now));
     this.show(frame);
   }
 
   private show(index: number): void {
     const frames = this.film.frames.slice(index < this.shown ? 0 : this.shown + 1, index + 1);
-    const { picture, packets, what, why } = Object.assign({}, ...frames) as Frame;
+    const { picture, arrows, packets, what, why, counters } = Object.assign({}, ...frames) as Frame;
     this.shown = index;
     this.screen.dataset.playedMs = String(index * this.film.frameMs);
     if (picture !== undefined) {
       this.poster.innerHTML = picture;
-      this.poster.firstElementChild?.append(this.packets);
+      this.poster.firstElementChild?.append(this.arrows, this.packets);
     }
+    if (arrows !== undefined) this.arrows.innerHTML = arrows;
+    if (counters !== undefined) this.part(".counters").innerHTML = counters;
     if (packets !== undefined) this.packets.innerHTML = packets;
     if (what !== undefined) this.part(".what").textContent = what;
     if (why !== undefined) this.part(".why").textContent = why;
@@ -137,10 +152,12 @@ class Projector {
 
   /** A press on the next step counts only while the film stays at its result. */
   private showNext(): void {
-    const [button, label] = [this.part("#early-next"), this.hasEnded ? this.film.nextStep : this.film.showResult];
+    const { crash, showResult, nextStep } = this.film;
+    const [button, label] = [this.part("#early-next"), this.hasEnded ? nextStep : this.hasCrashed ? showResult : crash];
     if (button.textContent === label) return;
     button.textContent = label;
-    button.classList.toggle("primary", this.hasEnded);
+    button.classList.toggle("primary", label !== showResult);
+    this.screen.classList.toggle("ended", this.hasEnded);
     button.removeAttribute("aria-busy");
     this.screen.removeAttribute("data-wants-next");
   }

@@ -8,33 +8,23 @@ import type { SharedRun } from "../../publish/share/subject.ts";
 import { highwaterAnalysisModule, loadPlayer } from "./analysis.ts";
 import { playFilm } from "./film.ts";
 
-/** Counts presses of the loading screen's "step" button, and repeats them on the real one when it appears. The focus follows. */
-function keepEarlyPresses(early: HTMLElement): void {
-  let presses = 0;
-  early.hidden = false;
-  early.addEventListener("click", () => {
-    presses += 1;
-    early.setAttribute("aria-busy", "true");
-  });
+/** Moves the focus from the loading screen's last pressed button to the one that replaces it. */
+function keepFocus(screen: HTMLElement): void {
   let successor: string | undefined;
-  document.getElementById("loading")?.addEventListener("click", ({ target }) => {
+  screen.addEventListener("click", ({ target }) => {
     const pressed = (target as Element).closest("button");
     if (pressed?.id === "early-next") successor = ".next";
     else if (pressed?.dataset.replacedBy) successor = `[data-testid=${pressed.dataset.replacedBy}]`;
   });
   new MutationObserver((_, observer) => {
-    const step = document.querySelector<HTMLElement>("[data-testid=step]");
-    if (!step) return;
+    if (!document.querySelector("[data-testid=play]")) return;
     observer.disconnect();
     if (successor) document.querySelector<HTMLElement>(successor)?.focus();
-    if (presses > 0) step.focus();
-    for (let press = 0; press < presses; press += 1) step.click();
   }).observe(document.body, { childList: true, subtree: true });
 }
 
-const early = document.getElementById("early-step");
-if (early) keepEarlyPresses(early);
 const loading = document.getElementById("loading");
+if (loading) keepFocus(loading);
 const arrival = new AbortController();
 if (loading) void playFilm(loading, arrival.signal);
 

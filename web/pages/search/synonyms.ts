@@ -195,6 +195,7 @@ export const SYNONYMS: Record<string, string> = {
   truncation: "truncate, 트렁케이트, 잘라-, 자르-, 잘리-, 잘려-, 절단",
   unclean: "언클린",
   upgrade: "업그레이드",
+  upload: "업로드",
   urp: "under-replicated partition, under replicated partition, under-replicated, under replicated, 언더 레플리케이티드, 복제 부족",
   velog: "벨로그",
   version: "버전",

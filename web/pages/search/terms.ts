@@ -48,5 +48,7 @@ export function terms(text: string): string[] {
   const words = text.replace(ERROR_NAME, " ").normalize("NFKC").toLowerCase().replace(SPELLING, (_, ...groups: unknown[]) => (
     ` ${spellings[groups.findIndex((group) => group !== undefined)].term} `
   ));
-  return [...names.map(stemmer), ...(words.match(WORD) ?? []).flatMap(termsOfWord)];
+  const found = [...names.map(stemmer), ...(words.match(WORD) ?? []).flatMap(termsOfWord)];
+  // Every entry is about Kafka, so the name counts only where it is the whole subject.
+  return found.length === 0 && /kafka|카프카/.test(words) ? ["kafka"] : found;
 }

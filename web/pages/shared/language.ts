@@ -1,25 +1,13 @@
 // The language of the pages that exist once per language.
 
+import { store, stored } from "./storage.ts";
+
 const STORAGE_KEY = "highwater.lang";
 
-export function rememberLanguage(lang: string): void {
-  try {
-    localStorage.setItem(STORAGE_KEY, lang);
-  } catch {
-    // Without storage, the choice still travels in the links.
-  }
-}
-
-function storedLanguage(): string | null {
-  try {
-    return localStorage.getItem(STORAGE_KEY);
-  } catch {
-    return null;
-  }
-}
+export const rememberLanguage = (lang: string): void => store(STORAGE_KEY, lang);
 
 export function preferredLanguage(): string {
-  const languages = [storedLanguage(), ...navigator.languages].map((lang) => lang?.slice(0, 2));
+  const languages = [stored(STORAGE_KEY), ...navigator.languages].map((lang) => lang?.slice(0, 2));
   return languages.find((lang) => lang === "ko" || lang === "en") ?? "en";
 }
 

@@ -39,9 +39,16 @@ ${tag("script", { id: RUNTIME_ID }, runtime)}${scripts}
 
 export const svgUrl = (svg: string): string => `data:image/svg+xml;charset=utf-8,${encodeURIComponent(svg)}`;
 
+export interface Poster {
+  svg: string;
+  captions: string[];
+  /** The scene that is drawn, counted from 1. */
+  scene: number;
+}
+
 /** A figure with its poster. Without JavaScript, its captions follow. */
-export function figureWithPoster(text: string, attributes: Attributes, { svg, captions }: { svg: string; captions: string[] }): string {
-  const poster = startTag("img", { src: svgUrl(svg), alt: captions[Number(attributes.moment ?? attributes.scene ?? 1) - 1], width: "768", height: "430" });
+export function figureWithPoster(text: string, attributes: Attributes, { svg, captions, scene }: Poster): string {
+  const poster = startTag("img", { src: svgUrl(svg), alt: captions[scene - 1], width: "768", height: "430" });
   const list = tag("ol", {}, captions.map((caption) => tag("li", {}, escapeHtml(caption))).join(""));
   return tag("highwater-figure", { ...attributes, "data-source": encodeURIComponent(statementsOf(text)) }, poster) + tag("noscript", {}, list);
 }

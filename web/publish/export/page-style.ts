@@ -18,6 +18,5 @@ table { display: block; margin-block: 1em; overflow-x: auto; border-collapse: co
 th, td { padding: 4px 10px; border: 1px solid var(--line); }
 blockquote { margin-inline: 0; padding-inline-start: 14px; border-inline-start: 3px solid var(--line); }
 .framed main:has(> highwater-figure:first-child) { max-width: none; margin: 0; padding: 0; }
-.framed main > highwater-figure:first-child { max-height: 100vh; margin: 0; }
-html:not(.framed) highwater-figure.narrow { height: auto; min-height: 560px; }
+.framed main > highwater-figure:first-child { height: min(var(--highwater-height), 100vh); min-height: 0; margin: 0; }
 `;

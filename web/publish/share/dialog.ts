@@ -29,7 +29,7 @@ export class ShareDialog {
   constructor(private readonly subject: Subject, page: Page) {
     const { dialog, host } = this;
     this.messages = MESSAGES[subject.lang];
-    // A figure is read from its first scene, and a run or a comparison is shared for its moment.
+    // A figure is read from the scene on which it opens, and a run or a comparison is shared for its moment.
     this.atMoment.checked = subject.kind === "run" || subject.before !== undefined;
     for (const box of this.boxes) {
       box.checked = subject.kind === "run" || subject.controls.split(",").includes(box.value);
@@ -90,7 +90,7 @@ export class ShareDialog {
     if (subject.kind === "run") {
       state.append(element("label", {}, this.atMoment, messages.atMoment));
     } else {
-      if (subject.scene > 0) state.append(element("label", {}, this.atMoment, format(messages.atScene, { scene: subject.scene + 1 })));
+      if (subject.scene !== subject.player.outline().opening) state.append(element("label", {}, this.atMoment, format(messages.atScene, { scene: subject.scene + 1 })));
       settings.push(subject.player.outline().sides[subject.side]);
     }
     state.append(...settings.filter(Boolean).map((setting) => element("code", {}, setting)));

@@ -20,8 +20,9 @@ export const htmlName = (text: string): string => `${fileStem(text)}.html`;
 
 async function render(options: Options): Promise<Blob> {
   const { subject: { lang, title }, player, scene, atMoment, text, page, site } = options;
-  const captions = player.outline().scenes.map(({ lead, rest }) => lead + rest);
-  const body = figureWithPoster(text, figureState(options, options), { svg: player.still(atMoment ? scene : 0, "auto"), captions });
+  const { opening, scenes } = player.outline();
+  const [drawn, captions] = [atMoment ? scene : opening, scenes.map(({ lead, rest }) => lead + rest)];
+  const body = figureWithPoster(text, figureState(options, options), { svg: player.still(drawn, "auto"), captions, scene: drawn + 1 });
   return new Blob([singleFile({ lang, title, body, site, runtime: await loadRuntime(page.base) })], { type: "text/html" });
 }
 

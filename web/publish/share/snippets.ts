@@ -32,7 +32,7 @@ const script = (src: string) => `<script src="${escapeHtml(src)}" defer></script
 export function figureState({ subject, atMoment, controls }: Choices, figure: OpenFigure | undefined = subject.kind === "figure" ? subject : undefined): Attributes {
   const { lang, settings, before } = subject;
   const side = subject.kind === "figure" ? String(subject.side + 1) : undefined;
-  const scene = figure && atMoment && figure.scene > 0 ? { [figure.player.outline().counter]: String(figure.scene + 1) } : {};
+  const scene = figure && atMoment && figure.scene !== figure.player.outline().opening ? { [figure.player.outline().counter]: String(figure.scene + 1) } : {};
   return { controls, before, lang, side, ...scene, settings: settings || undefined };
 }
 

@@ -120,7 +120,7 @@ export class Steps {
     if (form === "mermaid") return [copyField(fenced("mermaid", cause ?? figure.player.sequence()), messages)];
 
     const sides = (this.sides ??= new SideChoice(figure, messages.bothSides, this.onChange));
-    const pictured = sides.pictured({ player: figure.player, scene: choices.atMoment || kind === "figure" ? figure.scene : 0 });
+    const pictured = sides.pictured({ player: figure.player, scene: choices.atMoment || kind === "figure" ? figure.scene : figure.player.outline().opening });
     const stem = pictureStem(text, pictured);
     if (form === "markdownPicture") return [copyField(snippets.markdownPicture(title, fileName(stem, "animatedSvg"), target), messages)];
     return [sides.root, fileButtons(form, { ...pictured, stem, dark: page.dark, messages, signal })];

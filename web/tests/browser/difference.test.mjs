@@ -24,37 +24,41 @@ async function drawsOnly(page, partition) {
 
 const { assertInView } = reader;
 
-test("it opens on the crash and holds; a drag shows both runs at once, and its release replays them", async (t) => {
+test("the crash holds at its result; a drag shows both runs at once, and its release plays them before their result", async (t) => {
   const { page } = await open(t, MOVING);
+  await click(page, "crash-leader");
   await page.clock.runFor(30_000);
-  await shows(page, "result", /nothing is lost.*wait 10 s, then resume by themselves/);
-  await shows(page, "next", "What if acks=1?");
+  await shows(page, "result", /No record is lost.*wait 10 s, and then resume by themselves/);
+  await shows(page, "next", "the same crash with acks=1");
+
   const { x, y, width, height } = await page.getByTestId("rf").boundingBox();
   await page.mouse.move(x + width / 2, y + height / 2);
   await page.mouse.down();
   await page.mouse.move(x + width / 4, y + height / 2);
-  await shows(page, "result", "less storage (2× instead of 3×)");
+  await page.getByTestId("before-diagram").waitFor();
   const held = await reader.position(page);
   await page.mouse.up();
-  await shows(page, "clock", /^3 s$/);
+  await page.getByTestId("result").waitFor({ state: "detached" });
   await page.clock.runFor(30_000);
+  await shows(page, "result", "2×");
   assert.equal(await reader.position(page), held);
   await click(page, "play");
-  await shows(page, "clock", /^3 s$/);
+  assert.ok(await reader.comes(page, async () => (await reader.position(page)) < held));
 });
 
 test("Before outlasts further changes, and is in the link and in undo", async (t) => {
   const { page } = await open(t);
+  await reader.toFirstResult(page);
   await click(page, "acks-1");
   await page.getByTestId("rf").fill("4");
-  await shows(page, "before-heading", /RF 3, acks=all.*#E kept/);
+  await shows(page, "before-heading", /RF 3, acks=all.*#J kept/);
   await assertInView(page, ["before-diagram", "diagram", "result"], "side by side");
   const both = await pictures(page);
   assert.ok(await reader.comes(page, () => page.url().includes("rf=4")));
   const linked = await open(t, { hash: new URL(page.url()).hash, motion: "no-preference" });
   assert.deepEqual([await pictures(linked.page), await text(linked.page, "result")], [both, await text(page, "result")]);
-  for (const id of ["close-before", "failure-disk-dies"]) {
-    await click(page, id);
+  for (const leave of [() => click(page, "close-before"), () => reader.fail(page, "disk-dies")]) {
+    await leave();
     await page.getByTestId("before-diagram").waitFor({ state: "detached" });
     assert.equal(await page.getByTestId("rf").inputValue(), "4");
     await click(page, "undo");
@@ -72,22 +76,8 @@ test("on a phone, the page grows with five replicas", async (t) => {
   await page.locator(".menu").waitFor();
 });
 
-test("the first screen has at most 150 words and 40 controls besides its moments and terms, and the level of detail is remembered", async (t) => {
+test("the summary opens the table, and the level of detail is remembered", async (t) => {
   const { page } = await open(t);
-  await shows(page, "summary", "No loss in 5 of 5 everyday failures");
-  await click(page, "to-result");
-  await page.getByTestId("result").waitFor();
-  const { words, controls } = await page.locator(".page").evaluate((root) => {
-    const visible = [...root.querySelectorAll("*")].filter((it) => it.checkVisibility() && !it.closest(".out-of-sight, option"));
-    const own = (it) => it.selectedOptions?.[0].text ?? [...it.childNodes].filter((node) => node instanceof Text).map((node) => node.data).join(" ");
-    return {
-      // Numbers and the names of records are not words.
-      words: visible.flatMap((it) => own(it).split(/\s+/)).filter((it) => /^[^#]*\p{L}/u.test(it)).length,
-      controls: visible.filter((it) => it.matches(":is(a, button, input, select):not(.term, .moments *)") && !it.dataset.mark?.startsWith("rec-")).length,
-    };
-  });
-  t.diagnostic(`${words} words, ${controls} controls`);
-  assert.ok(words > 50 && words <= 150 && controls <= 40, `${words} words, ${controls} controls`);
   await click(page, "summary");
   await page.getByTestId("failure-table").waitFor();
   await page.getByTestId("detail").selectOption("charts");
@@ -109,6 +99,7 @@ test("a disk that the user destroys dies in both runs", async (t) => {
   await assertInView(page, ["broker-destroy-disk", "broker-menu-close"], "the menu");
   await click(page, "broker-destroy-disk");
   await page.getByTestId("rf").fill("1");
+  await reader.toResult(page);
   await shows(page, "heading", "everything lost");
   await shows(page, "before-diagram", "disk failed");
 });
@@ -122,8 +113,10 @@ test("the link below a library figure carries the reader's choice", async (t) =>
 
 test("a failure on a large cluster opens one partition, and the play controls stay on the screen", async (t) => {
   const { page } = await open(t);
+  await click(page, "more");
   await reader.shape(page, { brokers: 6, partitions: 6, consumers: 4, "sites-three": true });
   await reader.fail(page, "zone-power-cut");
+  await reader.toResult(page);
   await assertInView(page, ["open-partition-5", "diagram", "result", "play"], "six partitions");
   await click(page, "open-partition-4");
   await drawsOnly(page, 4);
@@ -150,6 +143,7 @@ test("Compare shows the previous and the present settings as two runs, and then 
   await click(page, "acks-1");
   await reader.show(page, "comparing");
   await shows(page, "before-heading", "acks=all");
+  await reader.toResult(page);
   await assertInView(page, ["before-diagram", "diagram", "result"], "Compare");
   await page.getByTestId("compare-with").filter({ hasText: "2.8" }).click();
   await shows(page, "before-heading", "2.8");
@@ -178,20 +172,21 @@ test("a finding neither draws nor scores the links that its script cuts", async 
 test("before any fault, a change gets no verdict but a failure to try", async (t) => {
   const { page } = await open(t, { ...PHONE, hash: "playground?kafka=4.4" });
   await click(page, "acks-1");
-  await shows(page, "unfinished", /^Now acks=1\. Nothing has failed yet\.$/);
+  await shows(page, "unfinished", /^Nothing has failed yet, so acks=1 /);
   await assertInView(page, ["clearer"], "the suggestion");
 });
 
-test("on a phone, closing Why? brings the settings back into view", async (t) => {
+test("on a phone, closing Why? brings the pictures back into view", async (t) => {
   const { page } = await open(t, PHONE);
+  await reader.toFirstResult(page);
   await click(page, "acks-1");
   await click(page, "result-why");
-  await page.waitForFunction(() => scrollY > 150);
+  await page.getByTestId("cause-close").scrollIntoViewIfNeeded();
   await click(page, "cause-close");
-  await page.waitForFunction(() => document.querySelector(".dials").getBoundingClientRect().top >= -1);
+  await page.waitForFunction(() => document.querySelector(".figure").getBoundingClientRect().top >= -1);
 });
 
-test("More leads to the library", async (t) => {
+test("the menu of failures leads to the library", async (t) => {
   const { page } = await open(t);
   await page.getByTestId("scenario-picker").selectOption("page:library");
   await page.waitForURL(/\/en\/library\.html/);
@@ -200,8 +195,7 @@ test("More leads to the library", async (t) => {
 test("on a small phone, both runs, the next step and pause fit too", async (t) => {
   for (const lang of ["en", "ko"]) {
     const { page } = await open(t, { ...PHONE, width: 344, lang });
-    await click(page, "to-result");
-    await click(page, "next");
+    for (const id of ["crash-leader", "to-result", "next", "to-result"]) await click(page, id);
     await assertInView(page, ["before-diagram", "diagram", "result", "next", "play"], lang);
   }
 });

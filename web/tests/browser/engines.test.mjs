@@ -40,9 +40,9 @@ async function writePost(t, site) {
 async function continueFigure(page, url) {
   await page.open(url);
   await page.evaluate(() => document.querySelector("highwater-figure").scrollIntoView({ behavior: "instant" }));
-  await page.waitFor(isAtScene, 1);
-  await page.click(continueButton);
   await page.waitFor(isAtScene, 2);
+  await page.click(continueButton);
+  await page.waitFor(isAtScene, 3);
 }
 
 for (const { name, skip, launch } of ENGINES) {
@@ -55,11 +55,15 @@ for (const { name, skip, launch } of ENGINES) {
     await t.test(`${name}: a slider in the playground gives two runs and a result`, async () => {
       await page.open(`${site}index.html?lang=en`);
       await page.waitFor(has, STARTED);
+      await page.click(find, "[data-testid=crash-leader]");
+      await page.waitFor(has, "[data-testid=to-result]");
       assert.equal(await page.evaluate(has, "[data-testid=before-diagram]"), false);
       await page.press("Home", find, "[data-testid=rf]");
+      await page.waitFor(has, "[data-testid=before-diagram]");
+      await page.click(find, "[data-testid=to-result]");
       await page.waitFor(shows, "result", "less storage (1× instead of 3×)");
       await page.waitFor(shows, "before-diagram", "2 in sync");
-      await page.waitFor(shows, "diagram", "no leader");
+      await page.waitFor(shows, "diagram", "ISR 0");
       if (process.env.HIGHWATER_SCREENSHOT) await page.screenshot(process.env.HIGHWATER_SCREENSHOT);
     });
 

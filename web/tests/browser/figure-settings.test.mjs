@@ -41,9 +41,9 @@ test("a failed expectation is reported with what was found", async (t) => {
 test("a text without captions ends with its result and its cause, and `scene` keeps the scenes of its events", async (t) => {
   const text = `${HEADER}traffic 1/s\nwait 3s\nstop 2 crash\nwait 15s\nstop 1 crash\nwait 1min\n`;
   const page = await openFigure(t, { text, moment: "99" }, { width: 390, height: 560 });
-  assert.match(await page.locator(".say").innerText(), /Writes: they stop/);
+  assert.match(await page.locator(".say").innerText(), /Writes stop until/);
   await page.getByRole("button", { name: "Why?", exact: true }).click();
-  assert.match(await page.locator(".cause p").innerText(), /only 1 in sync/);
+  assert.match(await page.locator(".cause p").innerText(), /ISR had only 1/);
   assert.match(await page.locator(".cause svg").textContent(), /rejected/);
 
   const released = await scenes(await openFigure(t, { text, scene: "2" }));
@@ -178,31 +178,23 @@ for (const hasApi of [true, false]) {
   });
 }
 
-test("two runs that don't fit a figure of fixed height begin at the new run", async (t) => {
-  const page = await openFigure(t, { scenario: "epoch-ends", controls: "rf" }, { width: 390, height: 740 });
-  await page.locator("html").evaluate((html) => html.classList.add("framed"));
-  await page.getByRole("slider").fill("4");
-  const [run, picture] = [await page.locator("[data-run=now]").boundingBox(), await page.locator(".picture").boundingBox()];
-  assert.ok(Math.abs(run.y - picture.y) <= 1, JSON.stringify([run, picture]));
-});
-
 test("a caption shows inline code, and markup in it stays text", async (t) => {
   const page = await openFigure(t, { text: `${HEADER}say "Set \`<b>acks</b>\` first."` });
   assert.deepEqual(await page.locator(".say code").allTextContents(), ["<b>acks</b>"]);
 });
 
-test("in a phone's frame, two runs scroll to the broker that the caption names", async (t) => {
+test("in a phone's frame, two runs shrink until both are in view", async (t) => {
   const script = "consume from 0\ntraffic 1/s\nwait 3s\nstop 3 crash\nwait 20s\n";
   const page = await openFigure(t, { text: HEADER.replace("brokers=3", "brokers=4").replace("rf=3", "rf=4") + script, controls: "rf,min" }, { width: 390, height: 800 });
   const frame = (await publish(t, page, `<iframe width="390" height="560" src="${page.url()}"></iframe>`)).frameLocator("iframe");
   await frame.locator("[name=rf]").press("ArrowLeft");
   await frame.locator("[data-run=now]").waitFor();
-  const marks = await frame.locator("highwater-figure").evaluate((figure) => Array.from({ length: figure.state.scenes }, (_, index) => {
+  const overflows = await frame.locator("highwater-figure").evaluate((figure) => Array.from({ length: figure.state.scenes }, (_, index) => {
     figure.go(index + 1);
-    const [picture, marked] = [".picture", "[data-run=now] .differs"].map((selector) => figure.shadowRoot.querySelector(selector));
-    return marked && { overflow: marked.getBoundingClientRect().bottom - picture.getBoundingClientRect().bottom, scrolled: picture.scrollTop };
-  }).filter(Boolean));
-  assert.ok(marks.some(({ scrolled }) => scrolled > 0) && marks.every(({ overflow }) => overflow <= 1), JSON.stringify(marks));
+    const [picture, broker, button] = [".picture", "[data-run=now] .d-card", ".go"].map((selector) => [...figure.shadowRoot.querySelectorAll(selector)].at(-1).getBoundingClientRect());
+    return Math.max(broker.bottom - picture.bottom, button.bottom - innerHeight);
+  }));
+  assert.ok(overflows.length > 2 && overflows.every((overflow) => overflow <= 1), JSON.stringify(overflows));
 });
 
 test("no button covers one of four controls, at any width", async (t) => {

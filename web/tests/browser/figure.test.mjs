@@ -282,7 +282,6 @@ test("a link plays the text that it carries", async (t) => {
   await isReady(page);
   assert.equal(await inside(page, "h3").innerText(), "Mine");
   // It has no texts of its own: what happens is said in words that few figures need.
-  await next(page);
   assert.match(await sentence(page), /r1/);
   assert.doesNotMatch(await sentence(page), /…/);
 });

@@ -29,6 +29,7 @@ async function openWithheld(t, path, options) {
 
 test("a reader steps through a figure, and a slider that was moved early takes effect with the module", async (t) => {
   const { page, release, requests } = await openWithheld(t, "figure.html#scenario=two-brokers-down&controls=min&lang=en");
+  await page.getByRole("button", { name: "Back" }).click();
   const captions = new Set([(await state(page)).text]);
   while ((await state(page)).scene < (await state(page)).scenes) {
     await page.locator(".go").click();
@@ -81,7 +82,7 @@ test("a figure without controls loads its module only for what is not stored", a
 test("Learn's first figure steps without the module", async (t) => {
   const { page } = await openWithheld(t, "learn.html?lang=ko");
   await page.locator("highwater-figure .go").first().click();
-  await page.locator(".dots .was, .say .choices").first().waitFor();
+  await page.locator(".dots .was + .was, .say .choices").first().waitFor();
 });
 
 test("after a failed download the scenes work, the slider returns, and a retry starts it", async (t) => {
@@ -89,7 +90,7 @@ test("after a failed download the scenes work, the slider returns, and a retry s
   const { page } = await open(t, { path: "en/two-brokers-down.html", prepare, expectProblems: true });
   await shows(page, ".status", "could not be loaded");
   await page.locator(".go").click();
-  assert.equal((await state(page)).scene, 2);
+  assert.equal((await state(page)).scene, 3);
   const slider = page.locator("[name=min]");
   const value = await slider.inputValue();
   await slider.press("End");

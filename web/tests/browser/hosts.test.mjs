@@ -52,7 +52,7 @@ test("each generator's block becomes one figure, and the text around it stays", 
       await navigate(page, `<div><p>Before.</p>${read(`markup/${name}`)}<p>After.</p></div>`);
       assert.deepEqual(await sources(page), [SCENARIO]);
       await page.locator(".go").click();
-      assert.equal(await page.locator(".say").innerText(), "m is acknowledged.");
+      assert.equal(await page.locator(".say").innerText(), "Another broker leads.");
       const text = (await page.locator("body").innerText()).replace(/[\s¶]+/g, " ");
       assert.equal(text, name.includes("title") ? "Before. A title After." : "Before. After.");
     });
@@ -94,7 +94,7 @@ test("a page that will be hydrated keeps its DOM, and still gets the figure's ev
   assert.equal(await page.locator("#__docusaurus").innerHTML(), html);
   await page.evaluate(() => document.addEventListener("highwater-scene", ({ detail }) => (document.title = detail.scene)));
   await page.locator(".go").click();
-  assert.equal(await page.title(), "2");
+  assert.equal(await page.title(), "3");
 });
 
 for (const root of ["app", "static"]) {

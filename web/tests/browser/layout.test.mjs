@@ -13,10 +13,11 @@ const { open } = useBrowser();
 /** Runs in the page: the controls on view that are smaller than `least`, cut off or covered by another. */
 function controlDefects(least) {
   const root = document.querySelector(".menu") ?? document.querySelector("main");
-  const stage = document.querySelector(".stage-frame");
-  const isScrolledOut = (control) => stage.contains(control) && stage.scrollHeight > stage.clientHeight
-    && control.getBoundingClientRect().bottom > stage.getBoundingClientRect().bottom;
-  const controls = [...root.querySelectorAll("button, select, input")].filter((it) => it.checkVisibility() && !it.closest(".scroll") && !isScrolledOut(it));
+  const [stage, narration] = document.querySelectorAll(".stage-frame, .narration");
+  // A high picture scrolls with the page, behind its sentence.
+  const isScrolledOut = (control) => stage.contains(control) && stage.getBoundingClientRect().bottom > innerHeight - narration.offsetHeight
+    && control.getBoundingClientRect().bottom > narration.getBoundingClientRect().top;
+  const controls = [...root.querySelectorAll("button, select, input")].filter((it) => it.checkVisibility() && !isScrolledOut(it));
   const boxes = controls.map((it) => ({ name: it.dataset.testid ?? it.textContent, box: it.getBoundingClientRect() }));
   const shared = (a, b) => Math.min(Math.min(a.right, b.right) - Math.max(a.left, b.left), Math.min(a.bottom, b.bottom) - Math.max(a.top, b.top));
   return boxes.flatMap(({ name, box }, index) => [
@@ -34,7 +35,13 @@ async function assertFits(page, state, least) {
   await reader.assertNotSideways(page, state);
   // On a phone, an open menu hides the speed, and axe measures what the menu's buttons leave of it.
   const isSpeedHidden = least > 0 && (await page.locator(".menu").count()) > 0;
-  await assertAccessible(page, state, isSpeedHidden ? { exclude: ["[data-testid=speed]"] } : undefined);
+  // It also measures what the sentence leaves of a button that is scrolling behind it.
+  const passing = await page.locator(".stage-frame .target[data-testid]").evaluateAll((targets) => {
+    const { top } = document.querySelector(".narration").getBoundingClientRect();
+    return targets.filter((it) => it.getBoundingClientRect().bottom > top + 2).map((it) => it.dataset.testid);
+  });
+  const exclude = [...passing, ...(isSpeedHidden ? ["speed"] : [])].map((id) => `[data-testid="${id}"]`);
+  await assertAccessible(page, state, exclude.length > 0 ? { exclude } : undefined);
 }
 
 for (const [width, height, langs] of [[390, 844, ["en", "ko"]], [768, 1024, ["en"]], [1366, 768, ["ko"]], [1920, 1080, ["en"]]]) {
@@ -81,7 +88,7 @@ test("the detailed view shows three brokers", async (t) => {
   }
 });
 
-test("on a phone, More is in view, and a pressed cell brings the picture into view", async (t) => {
+test("on a phone, the menu of failures is in view, and a pressed cell brings the picture into view", async (t) => {
   const { page } = await open(t, { width: 390, height: 844, touch: true });
   const more = await page.getByTestId("scenario-picker").boundingBox();
   assert.ok(more.x + more.width <= 390);

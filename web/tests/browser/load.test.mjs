@@ -15,6 +15,7 @@ const shows = (page, id, hasText) => page.getByTestId(id).filter({ hasText }).wa
 test("on a phone, a result that depends on a copy offers 500 GB, which takes hours", async (t) => {
   const { page } = await open(t, { path: "", width: 390, height: 780 });
   await page.getByTestId("scenario-picker").selectOption("first-two-disks-die");
+  await reader.toResult(page);
   await click(page, "what-if-loaded");
   await shows(page, "copies", "for 2 h 47 min");
   await shows(page, "diagram", /\d+%.* left/);
@@ -27,6 +28,7 @@ test("on a phone, a result that depends on a copy offers 500 GB, which takes hou
 test("a copy that never ends names its limit, and undo takes back one slider", async (t) => {
   const { page } = await open(t, { path: "" });
   await reader.fail(page, "disk-dies");
+  await reader.toResult(page);
   await reader.shape(page, { "load-2": true, producers: 7, "write-rate": 6 });
   // Two followers and the consumer share the leader's 100 MB/s.
   await shows(page, "copies", /never catches up. The network of broker \d leaves it 33.3 MB\/s, while 50 MB\/s are written/);

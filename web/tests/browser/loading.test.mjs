@@ -8,7 +8,6 @@ import { pathToFileURL } from "node:url";
 import { brotliDecompressSync, gunzipSync } from "node:zlib";
 
 import { DIST, useBrowser } from "./browser.mjs";
-import { position } from "./reader.mjs";
 import { serve } from "./serve.mjs";
 
 const { open } = useBrowser();
@@ -46,17 +45,6 @@ for (const [name, press] of Object.entries({
     }
   });
 }
-
-test("the workbench keeps presses made before its module arrives", async (t) => {
-  const { page: loaded } = await open(t);
-  await loaded.getByTestId("step").dblclick();
-  const { page, release } = await openDelayed(t, "workbench.html");
-  await page.locator("#early-step").dblclick();
-  release();
-  await page.getByTestId("diagram").waitFor();
-  assert.ok((await position(page)) > 0);
-  assert.equal(await position(page), await position(loaded));
-});
 
 test("before.html keeps a press made before its module arrives", async (t) => {
   const { page, release } = await openDelayed(t, "before.html");

@@ -22,14 +22,18 @@ for (const [way, options, press] of [
   test(`by ${way}, the steps and their moments lead to what to set, also after Back and a reload`, async (t) => {
     const { page } = await open(t, { ...options, pool: null });
     const isAt = (number) => shows(page, "step-number", new RegExp(`${number}( of |/)8`));
-    if (!options.touch) await reader.tabTo(page, "to-result");
+    if (!options.touch) await reader.tabTo(page, "crash-leader");
+    await press(page.getByTestId("crash-leader"));
     await press(page.getByTestId("to-result"));
-    await reader.assertInView(page, ["tagline", "diagram", "result", "next", "play"], "the first screen");
-    await assertAccessible(page, "the first screen");
+    await reader.assertInView(page, ["diagram", "result", "next", "play", "rf"], "the first result");
+    await assertAccessible(page, "the first result");
     for (const [index, expected] of STEPS.entries()) {
       const number = index + 1;
       await press(page.getByTestId("next"));
       await isAt(number);
+      await assertAccessible(page, `the question of step ${number}`);
+      await press(page.getByTestId("to-result"));
+      await page.getByTestId("result").waitFor();
       if (!options.touch) assert.equal(await reader.focused(page), "next");
       assert.equal(await settings(page), expected);
       await shows(page, "live", await page.locator(".result p").first().innerText());
@@ -39,7 +43,7 @@ for (const [way, options, press] of [
       for (const moment of moments) {
         await press(moment);
         await moment.and(page.locator("[aria-current]")).waitFor();
-        await reader.assertInView(page, ["before-diagram", "before-sentence", "diagram", "sentence", "play"], `step ${number}`);
+        await reader.assertInView(page, ["before-diagram", "before-sentence", "diagram", "sentence", "play", "rf"], `step ${number}`);
         sentences.add(await page.getByTestId("before-sentence").innerText());
       }
       assert.ok(moments.length >= 3 && sentences.size === moments.length, [...sentences].join("\n"));
@@ -53,32 +57,34 @@ for (const [way, options, press] of [
       await isAt(4);
     }
     await press(page.getByTestId("next"));
-    await shows(page, "result", /replication.factor=3, min.insync.replicas=2, acks=all.*5.*5.*(Step 5|5단계)/);
-    await press(page.getByTestId("break-it"));
-    await reader.assertInView(page, ["diagram", "now", "crash-in-write", "play"], "the running cluster");
+    await shows(page, "result", /replication.factor=3, min.insync.replicas=2, acks=all.*(2 of 11|11가지 중 2).*(step 5|5단계)/);
+    await press(page.getByTestId("run-on"));
+    await reader.assertInView(page, ["diagram", "now", "crash-leader", "play"], "the running cluster");
   });
 }
 
 test("Why? has the cause, a sequence diagram for each run and the chain of events, and Share has the diagrams", async (t) => {
   const { page } = await open(t, { width: 1366, height: 768 });
+  await reader.toFirstResult(page);
   await page.getByTestId("acks-1").click();
   await page.getByTestId("result-why").press("Enter");
   await shows(page, "cause", /^With acks=all, the producer got no ack/);
-  await shows(page, "before-sequence", /crashes.*#E again.*ack ✓/);
-  await shows(page, "sequence", /ack ✓.*crashes.*#E is lost/);
+  await shows(page, "before-sequence", /crashes.*#J again.*ack ✓/);
+  await shows(page, "sequence", /ack ✓.*crashes.*#J is lost/);
   await assertAccessible(page, "Why?");
   await page.keyboard.press("Escape");
   await page.locator("[data-testid=result-why]:focus").press("Enter");
   await page.getByTestId("cause-chain").click();
-  await shows(page, "answer", "#E");
+  await shows(page, "answer", "#J");
   await page.getByTestId("share").click();
   await page.getByText("GitHub").first().click();
   await page.locator("summary", { hasText: "Mermaid" }).click();
-  assert.match(await page.locator("details[open] textarea").inputValue(), /P->>B1: #35;E again/);
+  assert.match(await page.locator("details[open] textarea").inputValue(), /P->>B1: #35;J again/);
 });
 
 test("a term shows the sentence of Learn's glossary without moving the picture, and the result links to its chapter", async (t) => {
   const { page } = await open(t, { touch: true });
+  await reader.toFirstResult(page);
   await page.getByTestId("acks-1").tap();
   await page.waitForFunction(() => scrollY > 0);
   await reader.assertInView(page, ["result", "next"], "after a change");
@@ -114,7 +120,7 @@ test("on a phone, a library scenario opens on its caption and leads to what woul
   await reader.assertInView(page, ["shown-title", "side-2", "now", "play"], "the first screen");
   await page.locator(".moments button").last().tap();
   await page.getByTestId("prevent").tap();
-  await shows(page, "result", /With min.insync.replicas=2: nothing is lost.*In other failures/);
+  await shows(page, "result", /With min.insync.replicas=2: no record is lost.*In other failures/);
   await page.getByTestId("try-settings").tap();
   await shows(page, "before-heading", "min.insync.replicas=1");
   await page.getByTestId("side-2").and(page.locator("[aria-pressed=true]")).waitFor();

@@ -22,7 +22,7 @@ function sticking() {
   for (const element of document.querySelectorAll("#app *")) {
     const box = element.getBoundingClientRect();
     // What nobody sees, and what scrolls inside a frame of its own.
-    if (box.width === 0 || element.closest(".out-of-sight, .skip, .scroll, .backdrop, defs, option, textarea")) continue;
+    if (box.width === 0 || element.closest(".out-of-sight, .skip, .backdrop, defs, option, textarea")) continue;
     // A diagram with several partitions scrolls sideways in its frame.
     if (element.closest(".stage-frame > *")) {
       const outside = box.left < stage.left - 1 || stage.right + 1 < box.right || box.top < stage.top - 1;

@@ -105,7 +105,7 @@ test("a few presses from arrival lose a record, explain it and cure it", async (
   await page.getByTestId("rf").fill("3");
   assert.equal(await text(page, "score-lost"), "0");
   await shows(page, "heading", "replication.factor=3");
-  await playUntil(page, "result", "Gain: nothing is lost");
+  await playUntil(page, "result", "Gain: no record is lost");
 });
 
 test("the cells equal `highwater sweep` on the history's text", async (t) => {

@@ -31,6 +31,7 @@ test("the workbench draws, answers and searches", async (t) => {
   assert.notEqual(await group.evaluate((element) => getComputedStyle(element).transform), "none");
   await reader.ask(page, "ask-inspect", "The whole cluster");
   await page.getByTestId("show-more").selectOption("comparing");
+  await reader.toResult(page);
   await page.getByTestId("ask-compare").click();
   await page.locator(".answered table").first().waitFor();
   await reader.press(page, "search");

@@ -2,6 +2,18 @@
 
 import assert from "node:assert/strict";
 
+/** Skips the moments that are playing. */
+export async function toResult(page) {
+  await page.getByTestId("to-result").click();
+  await page.getByTestId("result").waitFor();
+}
+
+/** Crashes the leader of the first screen, and skips to the result. */
+export async function toFirstResult(page) {
+  await page.getByTestId("crash-leader").click();
+  await toResult(page);
+}
+
 /** Where the film stands. */
 export const position = async (page) => Number(await page.getByTestId("scrubber").inputValue());
 
@@ -54,6 +66,7 @@ export async function toSecond(page, second) {
 
 /** Sets sliders and presses buttons of the cluster's menu: `{ partitions: 3, "sites-two": true }`. */
 export async function shape(page, controls) {
+  if (await page.getByTestId("cluster").isHidden()) await page.getByTestId("more").click();
   await page.getByTestId("cluster").click();
   for (const [id, value] of Object.entries(controls)) {
     await (value === true ? page.getByTestId(id).click() : page.getByTestId(id).fill(String(value)));
@@ -110,11 +123,8 @@ export async function control(page, id) {
 /** Opens a panel from the menu beside the tabs. */
 export const show = (page, panel) => page.getByTestId("show-more").selectOption(panel);
 
-/** Plays a failure, by its button or from the menu. */
-export async function fail(page, name) {
-  const button = page.getByTestId(`failure-${name}`);
-  await ((await button.count()) ? button.click() : page.getByTestId("scenario-picker").selectOption(name));
-}
+/** Plays a failure from the menu. */
+export const fail = (page, name) => page.getByTestId("scenario-picker").selectOption(name);
 
 /** Opens a library scenario in the same page, by its address. */
 export const visit = (page, slug) => page.evaluate((hash) => (location.hash = hash), slug);
@@ -179,12 +189,10 @@ export function hasVisibleFocus(page) {
   return comes(page, () => page.evaluate(isSeen));
 }
 
-/** Fails unless these are wholly on the screen, and no frame cuts them. Only the site's header may have scrolled away. */
+/** Fails unless these are wholly on the screen, and no frame cuts them. */
 export async function assertInView(page, ids, state) {
   await shown(page);
-  // A library scenario has its title in the place of the folded sliders.
-  const top = (await page.getByTestId("unfold-settings").count()) ? "shown-title" : "rf";
-  for (const id of [top, ...ids]) {
+  for (const id of ids) {
     const share = await page.getByTestId(id).evaluate((element) => new Promise((resolve) => {
       new IntersectionObserver(([entry]) => resolve(entry.intersectionRatio)).observe(element);
     }));

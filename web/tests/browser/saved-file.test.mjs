@@ -52,7 +52,7 @@ test("three presses save a library figure, which plays from a disk and in a sand
   const post = await publish(t, page, '<iframe sandbox="allow-scripts" width="768" height="430"></iframe><iframe sandbox></iframe>');
   await post.locator("iframe").evaluateAll((frames, html) => frames.forEach((frame) => (frame.srcdoc = html)), file.content.toString());
   await assertSliderWorks(post.frameLocator("iframe >> nth=0"));
-  await post.frameLocator("iframe >> nth=1").getByRole("img", { name: "The producer writes with acks=all" }).waitFor();
+  await post.frameLocator("iframe >> nth=1").getByRole("img", { name: "m1 is acknowledged once" }).waitFor();
 });
 
 test("an author's text stays text, and the file has the chosen sliders", async (t) => {
@@ -71,6 +71,7 @@ test("an author's text stays text, and the file has the chosen sliders", async (
 test("the playground saves both of its runs, with the same result", async (t) => {
   const { page } = await open(t, { hash: "crash-mid-write?kafka=4.4", started: true });
   await page.getByRole("slider", { name: "replication.factor" }).press("ArrowLeft");
+  await page.getByTestId("to-result").click();
   const result = page.locator(".result", { hasText: "Gain" });
   const expected = (await result.innerText()).replace(/\s+/g, " ");
   await page.getByTestId("share").click();

@@ -13,7 +13,7 @@ const indexes = { en: await loadIndex(dataUrl("search/en.json", "application/jso
 
 /** As in queries.json: `two-crashes`, `docs/hosts` or `learn#words`. */
 function nameOf({ entry: { kind, address } }) {
-  const name = address.replace(/(^|\/)(en|ko)\//, "$1").replace(/\.html(\?lang=ko)?/, "");
+  const name = address.replace(/(^|\/)(en|ko)\//, "$1").replace(/\.html(\?lang=ko)?/, "").replace(/^learn-\w+/, "learn").replace(/#word-.*/, "#words");
   return kind === "manual" ? name.split("#")[0] : name;
 }
 
@@ -107,4 +107,16 @@ test("it finds a caption, a term, a chapter and a section of the manual", () => 
 test("nothing, signs and a long paste are answered", () => {
   for (const query of ["", "(*[\\", "the", "ㄹ", "<b>constructor"]) assert.deepEqual(found("en", query), [], query);
   assert.ok(found("en", "rebalance ".repeat(100_000)).length > 0);
+});
+
+test("four plain questions find their answers first, in both languages", () => {
+  for (const [english, korean, address] of [
+    ["is it safe to restart during a reassignment", "재할당 중에 재시작해도 안전한가요", /second-partition/],
+    ["why did I lose messages", "메시지가 왜 유실됐나요", /#lost-messages$/],
+    ["what is kafka", "카프카가 뭐예요", /#word-kafka$/],
+    ["is my data uploaded", "내 데이터가 업로드되나요", /playground\.html#.*(uploaded|업로드)/],
+  ]) {
+    assert.match(indexes.en.search(english)[0].entry.address, address);
+    assert.match(indexes.ko.search(korean)[0].entry.address, address);
+  }
 });

@@ -17,7 +17,7 @@ for (const [lang, locale, names] of [
 ]) {
   test(`the header leads through the site and keeps the language: ${lang}`, async (t) => {
     const page = await visit(t, `${lang}/two-crashes.html`, { locale, width: 320 });
-    const landmarks = ["[data-testid=diagram]", "#vanish", ".library", "#question", "[data-testid=editor]", ".manual"];
+    const landmarks = ["[data-testid=diagram]", "#partitions", ".library", "#question", "[data-testid=editor]", ".manual"];
     const links = page.locator(".site-header nav:visible a");
     for (const [index, landmark] of landmarks.entries()) {
       await links.nth(index).click();
@@ -35,11 +35,11 @@ test("released addresses of the front page lead to their content", async (t) => 
     ["", "", "[data-testid=diagram]"],
     ["#two-crashes?gen=hw&at=12", "#", "[data-testid=diagram]"],
     ["en/index.html#two-crashes", "workbench.html#", "[data-testid=diagram]"],
-    ["#vanish", "learn.html#vanish", "#vanish:target"],
+    ["#vanish", "learn-failures.html?lang=ko#vanish", "#vanish:target"],
     ["index.html?lang=en#words", "en/learn.html#words", "#words:target"],
-    ["en/index.html#epoch", "en/index.html#epoch", "#epoch:target"],
+    ["en/index.html#epoch", "en/learn-failures.html#epoch", "#epoch:target"],
     ["?lecture", "learn.html?lecture", ".lecture .go"],
-    ["?lecture&lang=en#last", "en/learn.html?lecture", ".lecture [scenario=last-replica-standing]"],
+    ["?lecture&lang=en#last", "en/learn-failures.html?lecture", ".lecture [scenario=last-replica-standing]"],
     ["#library", "library.html", ".library"],
     ["en/index.html#library", "en/library.html", ".library"],
   ]) {
@@ -51,7 +51,7 @@ test("released addresses of the front page lead to their content", async (t) => 
 });
 
 test("each chapter of part 2 ends with a challenge that opens in the playground", async (t) => {
-  const page = await visit(t, "en/learn.html");
+  const page = await visit(t, "en/learn-failures.html");
   const challenges = await page.locator("section > .challenge:last-child")
     .evaluateAll((links) => links.map((link) => [link.href, link.lastChild.textContent.trim()]));
   assert.equal(challenges.length, 6);

@@ -55,7 +55,7 @@ test("a move draws the picture once, since a longer result has its room already"
     observer.disconnect();
     return { isResized: diagram().getAttribute("viewBox") !== before, batches };
   }, value);
-  await move(4);
+  await move(2);
   assert.deepEqual(await move(1), { isResized: false, batches: [["aria-label"]] });
 });
 

@@ -139,7 +139,7 @@ test("the figure keeps its attributes, methods and events", async (t) => {
   assert.equal(await figures.first().locator("figure.dark").count(), 1);
   const second = await figures.nth(1).evaluate((figure) => figure.state);
   assert.equal(second.side, 0);
-  assert.match(second.text, /프로듀서/);
+  assert.match(second.text, /a1이 세 로그에/);
 
   const { state, scenes, mistake } = await figures.first().evaluate(async (figure, text) => {
     const seen = { state: figure.state, scenes: [] };

@@ -10,11 +10,12 @@ import { atLeast } from "../support/found.mjs";
 const { open } = useBrowser();
 
 const STORIES = { ko: "learn.html", en: "en/learn.html" };
-const CHAPTERS = [
+const PARTS = [
   ["partitions", "disk", "replicas", "in-sync", "acknowledgements", "minimum", "unclean", "what-to-set"],
   ["late", "vanish", "epoch", "last", "today", "settings"],
   ["groups", "commits", "lag", "rebalances", "expiry", "restarts"],
-].flat();
+];
+const CHAPTERS = PARTS.flat();
 
 /** The story in a language. */
 async function read(t, lang, options = {}) {
@@ -25,6 +26,9 @@ async function read(t, lang, options = {}) {
 /** The figure of a chapter, once it is there. */
 async function figureOf(page, chapter) {
   const figure = page.locator(`#${chapter} > highwater-figure`);
+  // Any part forwards an anchor to the part that has it.
+  if (await page.locator(`#${chapter}`).count() === 0) await page.evaluate((id) => (location.hash = id), chapter);
+  await figure.waitFor();
   await figure.scrollIntoViewIfNeeded();
   await figure.locator(".go").waitFor();
   return figure;
@@ -40,8 +44,8 @@ for (const lang of ["ko", "en"]) {
     assert.match(await page.locator("h1").innerText(), /\?$/);
     const { bottom } = await page.locator("highwater-figure").first().evaluate((figure) => figure.getBoundingClientRect().toJSON());
     assert.ok(bottom <= 768, `the figure ends at ${bottom}`);
-    await button.click();
-    assert.equal((await state(page.locator("highwater-figure").first())).scene, 2);
+    await page.locator("kbd.next button").click();
+    assert.equal((await state(page.locator("highwater-figure").first())).scene, 3);
   });
 
   test(`what a chapter asks to be pressed is there: ${lang}`, async (t) => {
@@ -59,9 +63,11 @@ for (const lang of ["ko", "en"]) {
   for (const theme of ["light", "dark"]) {
     test(`nobody is left out: ${lang}, ${theme}`, async (t) => {
       const page = await read(t, lang, { theme });
-      for (const chapter of CHAPTERS) await figureOf(page, chapter);
-      await page.locator(".term").first().click();
-      await assertAccessible(page, `the story, ${lang}, ${theme}`);
+      for (const [index, part] of PARTS.entries()) {
+        for (const chapter of part) await figureOf(page, chapter);
+        if (index === 1) await page.locator(".term").first().click();
+        await assertAccessible(page, `part ${index + 1}, ${lang}, ${theme}`);
+      }
     });
   }
 
@@ -136,7 +142,7 @@ test("a chapter's slider shows two runs and the cause of their difference", asyn
   await figure.getByRole("slider").fill("2");
   assert.equal(await figure.locator("[data-run]").count(), 2);
   await figure.getByRole("button", { name: "Why?" }).click();
-  assert.match(await figure.locator(".cause p").innerText(), /rejected m3.*minimum/);
+  assert.match(await figure.locator(".cause p").innerText(), /minimum was 2.*rejected m3/);
 });
 
 async function goToChapter(page, chapter) {
@@ -173,7 +179,7 @@ test("the page works when storage is blocked", async (t) => {
 });
 
 test("a word explains itself, by key and by pointer", async (t) => {
-  const page = await read(t, "ko");
+  const page = await read(t, "ko", { path: "learn-failures.html" });
   const word = page.locator(".term[data-term=isr]").first();
   const note = page.locator(".note");
   await word.press("Enter");
@@ -221,7 +227,7 @@ test("a lecture fills the screen with one figure after the other", async (t) => 
 
   await page.keyboard.press("Escape");
   await page.locator("h1").waitFor();
-  assert.match(page.url(), /learn\.html#vanish$/);
+  assert.match(page.url(), /learn-failures\.html\?lang=ko#vanish$/);
   assert.ok(await page.locator("#vanish h2").evaluate((title) => 0 <= title.getBoundingClientRect().top && title.getBoundingClientRect().top < 200));
   // The story is whole again, with its own keys.
   await (await figureOf(page, "vanish")).locator(".go").press("Enter");
@@ -253,7 +259,7 @@ test("a reader finds the story in a language they know, and can choose the other
 test("a strict policy is no obstacle to the story", async (t) => {
   const policy = "default-src 'self'; script-src 'self' 'wasm-unsafe-eval'";
   const prepare = (page) =>
-    page.route("**/learn.html", async (route) => {
+    page.route("**/learn*.html", async (route) => {
       const response = await route.fetch();
       await route.fulfill({ response, headers: { ...response.headers(), "content-security-policy": policy } });
     });
@@ -264,7 +270,7 @@ test("a strict policy is no obstacle to the story", async (t) => {
 });
 
 test("the card at the end knows how brokers die, and leads to the page for one's own topic", async (t) => {
-  const page = await read(t, "en");
+  const page = await read(t, "en", { hash: "settings" });
   const lost = page.locator(".card .rf-3 tr", { hasText: "start here" }).locator("td").last();
   assert.equal(await lost.innerText(), "2");
   await page.getByLabel("a process crashes").check();

@@ -12,19 +12,19 @@ const click = (page, id) => page.getByTestId(id).click();
 const shows = (page, id, hasText) => page.getByTestId(id).filter({ hasText }).waitFor();
 const labels = (page) => page.locator("[data-testid=diagram] text").allTextContents();
 
-test("the partition is named, followers fetch, and only Details has the controller", async (t) => {
+test("the partition is named, followers fetch, and only Details has the controller's state", async (t) => {
   const { page } = await open(t);
   const first = await labels(page);
   assert.ok(first.some((label) => label.startsWith("orders-0")), first.join());
-  assert.equal(first.filter((label) => label.includes("follows 0")).length, 2);
+  assert.equal(first.filter((label) => label.includes("follower of broker 0")).length, 2);
   await shows(page, "diagram", /Controller.*leader: 0/);
   await click(page, "power-0");
   await reader.toSecond(page, 16);
   await shows(page, "diagram", /Controller.*leader: 1/);
-  await shows(page, "diagram", "follows 1");
+  await shows(page, "diagram", "follower of broker 1");
   const simple = (await open(t, { query: { details: "0" } })).page;
-  await shows(simple, "diagram", "Broker 0");
-  assert.ok(!(await labels(simple)).includes("Controller"));
+  await shows(simple, "diagram", /Controller.*Broker 0/);
+  assert.ok(!(await labels(simple)).includes("leader: 0"));
 });
 
 test("no record has a number that could be its offset", async (t) => {
@@ -51,7 +51,7 @@ test("the running cluster has few stops for the keyboard", async (t) => {
   const stops = await page.locator("main").evaluate((main) =>
     [...main.querySelectorAll("button, select, input, a")].filter((it) => it.checkVisibility() && it.tabIndex >= 0 && !it.disabled).map((it) => it.dataset.testid));
   assert.ok(stops.length <= 50, stops.join());
-  assert.ok(stops.indexOf("rf") < stops.indexOf("power-0") && stops.indexOf("power-2") < stops.indexOf("hw-0-0"), stops.join());
+  assert.ok(stops.indexOf("crash-leader") < stops.indexOf("rf") && stops.indexOf("power-2") < stops.indexOf("term-HW"), stops.join());
 });
 
 test("a scenario's choice is carried over, and has its switch", async (t) => {
@@ -93,18 +93,26 @@ test("a setting that the script has changed shows its value", async (t) => {
   await shows(page, "unclean-now", /now on/i);
 });
 
-test("a challenge is in the menu, has its own caption, and leads to the next", async (t) => {
-  const { page } = await open(t);
-  await page.getByTestId("scenario-picker").selectOption("challenge:late");
+test("the library lists the challenges and marks a solved one, which leads to the next", async (t) => {
+  const { page } = await open(t, { pool: null });
+  const solved = page.locator("#challenges .solved:visible");
+  const toLibrary = async () => {
+    await page.getByTestId("scenario-picker").selectOption("page:challenges");
+    await page.locator("#challenges:target").waitFor();
+  };
+  await toLibrary();
+  assert.deepEqual([await page.locator("#challenges a").count(), await solved.count()], [6, 0]);
+  await page.locator("#challenges a[href$='=late']").click();
   await shows(page, "challenge", "Challenge");
-  assert.doesNotMatch(await page.getByTestId("now").innerText(), /lose a record/);
-  const solved = (await open(t, { query: { challenge: "late" } })).page;
+  await page.getByTestId("detail").selectOption("charts");
   for (const second of [60, 70]) {
-    await click(solved, "link-0-1");
-    await reader.toSecond(solved, second);
+    await click(page, "link-0-1");
+    await reader.toSecond(page, second);
   }
-  await click(solved, "next-challenge");
-  assert.equal(await solved.getByTestId("challenge").getAttribute("data-won"), "false");
+  await click(page, "next-challenge");
+  assert.equal(await page.getByTestId("challenge").getAttribute("data-won"), "false");
+  await toLibrary();
+  assert.equal(await solved.getAttribute("data-challenge"), "late");
 });
 
 test("the editor previews a live run, and leads back to the playground", async (t) => {
@@ -118,7 +126,7 @@ test("the editor previews a live run, and leads back to the playground", async (
   await click(page, "to-playground");
   await reader.toSecond(page, 10);
   assert.match(await page.getByTestId("script").textContent(), /^traffic 10\/s$/m);
-  assert.ok(await reader.comes(page, async () => Number(await page.getByTestId("score-acknowledged").innerText()) > 50));
+  assert.ok(await reader.comes(page, async () => Number(await page.getByTestId("count-acknowledged").innerText()) > 50));
 });
 
 test("on arrival, red is only in the table of failures, whose rows name another run", async (t) => {
@@ -163,5 +171,5 @@ test("a weaker client and a later setting get their caveats", async (t) => {
   await reader.show(page, "operations");
   await click(page, "operate-set-min-isr");
   await click(page, "acks-all");
-  await shows(page, "cost-min-isr", "only one copy");
+  await shows(page, "cost-min-isr", "only 1 copy");
 });

@@ -15,7 +15,8 @@ const { liquid } = await tsImport("../../tooling/build/liquid.ts", import.meta.u
 
 const read = (path) => readFileSync(join(DIST, path), "utf8");
 const slugs = JSON.parse(read("library.json")).scenarios.map(({ slug }) => slug);
-const learn = ["learn.html", "en/learn.html"].map((path) => parse(read(path)));
+const courses = ["", "en/"].map((folder) => ["learn", "learn-failures", "learn-consumers"].map((name) => parse(read(`${folder}${name}.html`))));
+const learn = courses.flat();
 
 function values(page, selector, attribute) {
   const found = page.querySelectorAll(selector).map((element) => element.getAttribute(attribute));
@@ -38,7 +39,7 @@ test("no place of the page has the name of a scenario", () => {
 
 test("every link within the page and every word that can be pressed has its target", () => {
   for (const page of learn) {
-    for (const word of values(page, "[data-term]", "data-term")) assert.ok(page.querySelector(`dt[data-word="${word}"]`), word);
+    for (const word of page.querySelectorAll("[data-term]").map((it) => it.getAttribute("data-term"))) assert.ok(page.getElementById(`word-${word}`), word);
     for (const anchor of values(page, "[href^='#']", "href")) assert.ok(page.getElementById(anchor.slice(1)), anchor);
   }
 });
@@ -73,14 +74,19 @@ test("an unlisted scenario keeps its page and its entry, and the page before it 
   assert.deepEqual(values(parse(read("en/leader-down.html")), "[rel=next]", "href"), ["clean-failover.html"]);
 });
 
-test("the table of contents has every chapter, and Learn's links to the frequent questions have their targets", () => {
-  for (const page of learn) {
-    assert.deepEqual(values(page, ".chapters [href^='#']", "href"), values(page, "section[id]", "id").map((id) => `#${id}`));
-    const links = new Set(values(page, "[href*='myths.html#']", "href"));
-    assert.equal(links.size, 3);
-    for (const link of links) {
-      const [path, id] = link.replace("../", "").split("#");
-      assert.ok(parse(read(path)).querySelector(`#${id} > highwater-figure`), link);
+test("each part's table of contents has every chapter, and Learn's links to the frequent questions have their targets", () => {
+  for (const course of courses) {
+    const ids = [...course.flatMap((part) => values(part, ".opening, section[id]:not(#words)", "id")), "words"];
+    for (const page of course) {
+      const links = values(page, ".chapters a", "href").filter((link) => !link.includes("myths.html"));
+      assert.deepEqual(links.map((link) => link.split("#")[1]), ids);
+      const questions = new Set(values(page, "[href*='myths.html#']", "href"));
+      assert.equal(questions.size, 4);
+      for (const link of questions) {
+        const [path, id] = link.replace("../", "").split("#");
+        assert.ok(parse(read(path)).querySelector(`#${id} > highwater-figure`), link);
+      }
     }
+    assert.ok(course[0].querySelector("section p").querySelectorAll("dfn").length <= 3);
   }
 });

@@ -83,13 +83,14 @@ test("two designs are copied as Markdown and as rich text, and their link opens 
 
 test("a change that makes no difference is one press from a failure where it does", async (t) => {
   const { page } = await open(t);
-  await click(page, "failure-disk-dies");
+  await reader.fail(page, "disk-dies");
   await click(page, "unclean-on");
-  await shows(page, "cost-unclean", "may lose records");
-  await shows(page, "result", "No difference");
+  await shows(page, "cost-unclean", "what it lacks is lost");
+  await shows(page, "unfinished", "the outcome is the same");
   await click(page, "clearer");
+  await reader.toResult(page);
   assert.equal(await text(page, "title"), "Stale brokers return first");
-  await shows(page, "result", /no need to wait until broker 0 returns.*20 acknowledged records are lost/);
+  await shows(page, "result", /need not wait until broker 0 returns.*20 acknowledged records are lost/);
   assert.equal(await page.getByTestId("clearer").count(), 0);
 });
 

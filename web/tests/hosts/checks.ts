@@ -115,7 +115,7 @@ async function navigates(visit: Visit): Promise<false | void> {
   const loadedAt = await page.evaluate(() => performance.timeOrigin);
   await (slides ? page.keyboard.press("PageDown") : page.getByRole("link", { name: LINK }).click());
   await titled(page, "Other figure").locator(".go").click();
-  await reachScene(titled(page, "Other figure"), 2);
+  await reachScene(titled(page, "Other figure"), 3);
   if (slides) for (const key of ["Escape", "ArrowLeft"]) await page.keyboard.press(key);
   else await page.goBack();
   await plays(visit);

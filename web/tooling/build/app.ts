@@ -4,6 +4,7 @@ import { cpSync, readdirSync } from "node:fs";
 import { join } from "node:path";
 
 import { bundle } from "./bundle.ts";
+import { catalogs, LANGUAGES } from "./catalogs.ts";
 import { liquid } from "./liquid.ts";
 import { writePage } from "./page.ts";
 import type { Poster } from "./posters.ts";
@@ -21,7 +22,8 @@ export async function writeApp(posters: Poster[] = []): Promise<string> {
   const buildId = hash(files.filter((name) => /\.(wasm|hw)$|^words.*\.txt$/.test(name)).sort());
   await bundle(buildId);
 
-  const values = { ...TRUNK_PLACEHOLDERS, posters, buildId, bundleId: hash(["workbench.js", "workbench.css", "boot.js"]) };
+  const questions = LANGUAGES.map((lang) => ({ lang, text: catalogs[lang].MomentQuestion }));
+  const values = { ...TRUNK_PLACEHOLDERS, posters, questions, buildId, bundleId: hash(["workbench.js", "workbench.css", "boot.js"]) };
   const playground = liquid.parseAndRenderSync(read("index.html").toString(), values) as string;
   for (const name of ["index.html", "workbench.html"]) write(name, playground);
   writePage("before.html", "before", "ko", { bundleId: hash(["before.js", "before.css"]) });

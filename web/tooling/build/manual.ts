@@ -49,7 +49,7 @@ function pageValues(original: Source, index: Source, lang: Lang): object {
     title: source.headings[0].text,
     about: lead ? plainText(lead) : "",
     translation: (lang === "en" ? "ko/" : "../") + name,
-    hasFigure: source.tokens.some(isFigure),
+    hasFigure: source.tokens.some((token) => isFigure(token) || token.content.startsWith("<highwater-figure")),
     note: isUntranslated && MESSAGES[lang].untranslated,
     articleLang: isUntranslated ? "en" : lang,
     article: render(source, original, lang).replace("</h1>", (end) => end + sections(source, lang)),

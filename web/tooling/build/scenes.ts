@@ -11,6 +11,7 @@ import { recordScenes } from "../../elements/figure/stored/record.ts";
 import { compressed, script } from "./assets.ts";
 import { catalogFiles, LANGUAGES } from "./catalogs.ts";
 import { data } from "./data.ts";
+import { learnPages } from "./learn.ts";
 import { read, staging, write } from "./site.ts";
 
 async function loadModule(): Promise<typeof PlayerModule> {
@@ -26,7 +27,7 @@ async function loadModule(): Promise<typeof PlayerModule> {
 export async function writeScenes(buildId: string): Promise<void> {
   const { Player } = await loadModule();
   for (const lang of LANGUAGES) {
-    const pages = [lang === "ko" ? "learn.html" : "en/learn.html", `${lang}/myths.html`, ...data.scenarios.map(({ slug }) => `${lang}/${slug}.html`)];
+    const pages = [...learnPages(lang).map(({ path }) => path), `${lang}/myths.html`, ...data.scenarios.map(({ slug }) => `${lang}/${slug}.html`)];
     const figures = pages.flatMap((page) => parse(read(page).toString()).querySelectorAll("highwater-figure"));
     for (const { slug, text } of data.scenarios) {
       const used = figures.filter((figure) => figure.getAttribute("scenario") === slug).map((figure) => figure.getAttribute("settings") ?? "");

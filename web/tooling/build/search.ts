@@ -8,14 +8,17 @@ import { type HTMLElement, parse } from "node-html-parser";
 import type { Entry } from "../../pages/search/entry.ts";
 import type { Lang } from "../../publish/share/subject.ts";
 import { data } from "./data.ts";
+import { learnPages } from "./learn.ts";
 import { MOVED_PAGES } from "./moved-pages.ts";
-import { address } from "./page.ts";
 import { read, staging, write } from "./site.ts";
 
 const CONTRIBUTOR_PAGES = ["lab", "performance"];
 
 const readPage = (path: string) => parse(read(path).toString(), { blockTextElements: { script: false, noscript: false } });
 const textOf = (element: HTMLElement | null | undefined) => element?.textContent.replace(/\s+/g, " ").trim() ?? "";
+
+/** `data-questions` lists questions that a section or a definition answers better than any scenario. */
+const questionsOf = (element: HTMLElement) => element.getAttribute("data-questions")?.replaceAll(" | ", "\n") ?? "";
 
 /** A line for each paragraph, item, row and command. */
 function lines(element: HTMLElement): string[] {
@@ -32,19 +35,18 @@ function chapters(page: HTMLElement, address: string): Entry[] {
     address: `${address}#${section.id}`,
     title: textOf(section.querySelector("h2")),
     summary: section.querySelectorAll(".keep > *").map(textOf).join(" "),
-    keywords: section.querySelectorAll("dfn").map(textOf).join("\n"),
+    keywords: [...section.querySelectorAll("dfn").map(textOf), questionsOf(section)].join("\n"),
     text: lines(section).join("\n"),
   }));
 }
 
-/** A term's `data-questions` lists questions that its definition answers and no scenario does. */
 function terms(page: HTMLElement, address: string): Entry[] {
   return page.querySelectorAll("#words dt").map((term) => ({
     kind: "term",
-    address: `${address}#words`,
+    address: `${address}#${term.id}`,
     title: textOf(term),
     summary: textOf(term.nextElementSibling),
-    keywords: term.getAttribute("data-questions")?.replaceAll(" | ", "\n") ?? "",
+    keywords: questionsOf(term),
     text: "",
   }));
 }
@@ -67,10 +69,8 @@ function manualSections(address: string, lang: Lang): Entry[] {
   return entries;
 }
 
-function libraryEntries(learn: HTMLElement, lang: Lang): Entry[] {
-  const elements = learn.querySelectorAll("highwater-figure, #part-2");
-  const firstPart = elements.slice(0, elements.findIndex(({ id }) => id === "part-2"));
-  const introductions = firstPart.map((figure) => `${lang}/${figure.getAttribute("scenario")}.html`);
+function libraryEntries(firstPart: HTMLElement, lang: Lang): Entry[] {
+  const introductions = firstPart.querySelectorAll("highwater-figure").map((figure) => `${lang}/${figure.getAttribute("scenario")}.html`);
   // An unlisted scenario would repeat the result of the one that replaces it.
   const unlisted = data.scenarios.filter(({ isListed }) => !isListed).map(({ slug }) => `${lang}/${slug}.html`);
   return data[lang].searchEntries
@@ -79,13 +79,13 @@ function libraryEntries(learn: HTMLElement, lang: Lang): Entry[] {
 }
 
 function entries(lang: Lang): Entry[] {
-  const [learn, manual] = lang === "ko" ? ["learn.html", "docs/ko"] : ["en/learn.html", "docs"];
-  const learnAddress = address("learn", lang);
+  const manual = lang === "ko" ? "docs/ko" : "docs";
+  const learn = learnPages(lang).map(({ path, address }) => ({ page: readPage(path), address }));
   const pages = readdirSync(join(staging, manual)).filter((name) => name.endsWith(".html") && name !== "index.html" && !(basename(name, ".html") in MOVED_PAGES)).sort();
   return [
-    ...libraryEntries(readPage(learn), lang),
-    ...terms(readPage(learn), learnAddress),
-    ...chapters(readPage(learn), learnAddress),
+    ...libraryEntries(learn[0].page, lang),
+    ...terms(learn[0].page, learn[0].address),
+    ...learn.flatMap(({ page, address }) => chapters(page, address)),
     ...chapters(readPage(`${lang}/myths.html`), `${lang}/myths.html`),
     ...pages.flatMap((name) => manualSections(`${manual}/${name}`, lang)),
   ];

@@ -41,11 +41,12 @@ function instrument(): void {
   };
 }
 
-async function open(hash: string): Promise<Page> {
+/** Without a hash, it opens the first screen. */
+async function open(hash?: string): Promise<Page> {
   const page = await browser.newPage({ viewport: { width: 1366, height: 768 } });
   await page.addInitScript(instrument);
-  await page.goto(`${host.url}workbench.html?lang=en&details=1#${hash}`);
-  await page.getByTestId("tradeoff").waitFor();
+  await page.goto(`${host.url}workbench.html?lang=en${hash ? `&details=1#${hash}` : ""}`);
+  await page.getByTestId(hash ? "tradeoff" : "crash-leader").waitFor();
   return page;
 }
 
@@ -149,7 +150,7 @@ for (const [name, text, rf, seconds] of [["five replicas", HISTORY, 5, 300], ["s
   await page.close();
 }
 
-const idle = await open("playground?rf=5");
+const idle = await open();
 const minutes = [];
 for (let minute = 0; minute < 60; minute += 1) minutes.push(mean(await playMinute(idle)));
 report("frame cost in minute 60 against minute 1", minutes[59] / minutes[0], "×");

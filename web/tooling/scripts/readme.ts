@@ -21,9 +21,8 @@ const [dist] = process.argv.slice(2);
 if (!dist) throw new Error("usage: readme.ts DIST");
 const host = await Host.start(resolve(process.env.INIT_CWD ?? ".", dist));
 const browser = await launch();
-const page = await browser.newPage({ viewport: { width: 900, height: 720 } });
+const page = await browser.newPage({ viewport: { width: 1120, height: 700 } });
 await page.goto(`${host.url}index.html?lang=en`);
-await page.getByTestId("to-result").click();
 
 const frames: { png: string; ms: number }[] = [];
 async function record(ms: number): Promise<void> {
@@ -32,10 +31,17 @@ async function record(ms: number): Promise<void> {
   if (last?.png === encoded) last.ms += ms;
   else frames.push({ png: encoded, ms });
 }
-await page.getByTestId("acks-1").click();
-await page.getByTestId("to-result").waitFor();
-while (await page.getByTestId("to-result").isVisible()) await record(FRAME_MS);
-await record(HOLD_MS);
+async function recordFailure(button: string, holdMs: number): Promise<void> {
+  await page.getByTestId(button).click();
+  await page.getByTestId("to-result").waitFor();
+  while (await page.getByTestId("to-result").isVisible()) await record(FRAME_MS);
+  await record(holdMs);
+}
+
+await page.getByTestId("summary").filter({ hasText: /\d/ }).waitFor();
+for (let frame = 0; frame < 10; frame += 1) await record(FRAME_MS);
+await recordFailure("crash-leader", HOLD_MS / 2);
+await recordFailure("acks-1", HOLD_MS);
 
 await page.setViewportSize({ width: 1366, height: 768 });
 await page.getByTestId("summary").click();

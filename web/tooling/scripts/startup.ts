@@ -36,7 +36,7 @@ interface Timing {
 const FIGURE = { picture: "highwater-figure img, .source img, .picture svg", button: "figure footer .go", effect: ".dots .was, .say .choices" };
 const SLIDER = { ...FIGURE, note: ", a slider", button: "[name=min]", effect: "[data-run]" };
 const PLUGIN_PAGE = "plugin.html";
-const PLAYGROUND = { path: "workbench.html", picture: ".poster svg, [data-testid=diagram]", button: "[data-testid=step]" };
+const PLAYGROUND = { path: "workbench.html", picture: ".poster svg, [data-testid=diagram]", button: "[data-testid=crash-leader], [data-testid=step]" };
 const TARGETS: Target[] = [
   { path: "en/index.html", ...FIGURE },
   { path: "ko/two-crashes.html", ...FIGURE },
@@ -45,7 +45,8 @@ const TARGETS: Target[] = [
   { path: "ko/two-brokers-down.html", ...SLIDER },
   { path: PLUGIN_PAGE, ...SLIDER },
   { ...PLAYGROUND, effect: "[data-testid=scrubber]" },
-  { ...PLAYGROUND, note: ", in motion", hasMotion: true, picture: ".d-packet", button: "[data-testid=acks-all]", effect: "[data-testid=scrubber]" },
+  { ...PLAYGROUND, note: ", in motion", hasMotion: true, picture: ".d-packet", button: "body", effect: ".d-packet" },
+  { ...PLAYGROUND, note: ", the crash", hasMotion: true, button: "#early-next:not([hidden]), [data-testid=crash-leader], [data-testid=to-result]", effect: "[aria-current=step]" },
   { ...PLAYGROUND, note: ", with its table", effect: "[data-testid=tradeoff], [data-testid=summary] span:not(:empty)" },
   // The editor has no main button. It works once its preview is drawn.
   { path: "write.html", picture: ".picture svg", button: "body", effect: ".picture svg" },
@@ -59,6 +60,7 @@ async function observe(target: Target): Promise<void> {
   let press = 0;
   let isParsed = false;
   let isPressed = false;
+  let earlierEffects = 0;
   addEventListener("DOMContentLoaded", () => (isParsed = true));
   for (;;) {
     await new Promise(requestAnimationFrame);
@@ -66,10 +68,13 @@ async function observe(target: Target): Promise<void> {
     const [image, button, effect] = [target.picture, target.button, target.effect].map(
       (selector) => shadow?.querySelector<HTMLElement>(selector) ?? document.querySelector<HTMLElement>(selector),
     );
+    const effects = (shadow ?? document).querySelectorAll(target.effect).length;
     if (image instanceof HTMLImageElement ? image.naturalWidth > 0 : image) picture ||= performance.now();
-    if (isPressed && (effect instanceof HTMLInputElement ? effect.value !== "0" : effect)) press ||= performance.now();
+    if (isPressed && (effect instanceof HTMLInputElement ? effect.value !== "0" : effects > earlierEffects)) press ||= performance.now();
     if (picture && press) break;
     if (button && isParsed && !isPressed) {
+      // A figure can open on its second scene.
+      earlierEffects = button.matches(".go") ? effects : 0;
       if (button instanceof HTMLInputElement) {
         button.stepUp();
         button.dispatchEvent(new Event("input"));

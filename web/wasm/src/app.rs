@@ -184,8 +184,11 @@ impl Component for App {
                 self.store.borrow_mut().apply(Intent::Share);
                 share::open(&self.store.borrow(), &self.on);
             }
-            RootMessage::Intent(Intent::VisitLibrary) => {
-                page::visit(&format!("library.html?lang={}", self.store.borrow().lang.tag()));
+            RootMessage::Intent(Intent::VisitLibrary(anchor)) => {
+                page::visit(&format!(
+                    "library.html?lang={}{anchor}",
+                    self.store.borrow().lang.tag()
+                ));
             }
             RootMessage::Runs(response) => {
                 self.workers.receive(&mut self.store.borrow_mut(), response)
@@ -267,6 +270,7 @@ impl Component for App {
             self.document.update(&self.store.borrow());
             self.request_runs(ctx);
         }
+        self.document.note_challenge(&self.store.borrow());
         self.show_address(is_input);
         if is_input || self.idle.is_none() && is_new {
             self.wait_for_idle_time(ctx);

@@ -15,6 +15,7 @@ mod compare;
 mod comparison;
 mod controls;
 mod copies;
+mod counters;
 mod diagram;
 mod failures;
 mod grid;
@@ -51,6 +52,7 @@ pub(crate) use {
     cause::Why,
     compare::Compare,
     comparison::{FailureTable, Summary},
+    counters::Counters,
     failures::{ChallengeBanner, Failures},
     grid::SettingsGrid,
     header::{Header, OpenFull, SiteHeader, Tabs},
@@ -65,7 +67,7 @@ pub(crate) use {
     runs::Runs,
     score::Score,
     script::Script,
-    settings::{Dials, InForce, MoreSettings},
+    settings::{Dials, InForce, MoreSettings, has_title},
     stress::StressTest,
     terms::Definition,
     tools::Tools,

@@ -35,6 +35,7 @@ pub(crate) fn loading_screen() -> Option<LoadingScreen> {
             .get_attribute("data-played-ms")
             .and_then(|it| it.parse().ok())
             .unwrap_or(0),
+        is_paused: screen.has_attribute("data-paused-at"),
         paused_at: screen.get_attribute("data-paused-at").and_then(|moment| moment.parse().ok()),
         wants_next: screen.has_attribute("data-wants-next"),
     })
@@ -95,6 +96,11 @@ pub(crate) fn give_focus(element: &Element) {
 /// The element that has the focus.
 pub(crate) fn focused() -> Option<Element> {
     document()?.active_element()
+}
+
+/// Whether the tab is in the background.
+pub(crate) fn is_hidden() -> bool {
+    document().is_some_and(|document| document.hidden())
 }
 
 /// How many threads the machine runs at once.

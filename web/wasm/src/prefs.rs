@@ -1,4 +1,4 @@
-//! What the browser remembers of a reader: the language, and whether Details is open.
+//! What the browser remembers of a reader: the language, whether Details is open, and the solved challenges.
 //!
 //! The only module that touches storage and history. In a sandboxed frame either can be forbidden;
 //! then there is nothing to remember, and nothing breaks.
@@ -10,6 +10,8 @@ use web_sys::History;
 
 const LANGUAGE: &str = "highwater.lang";
 const DETAILS: &str = "highwater.details";
+/// The ids of the challenges, separated by commas. The library reads it.
+const SOLVED: &str = "highwater.solved";
 
 fn read(key: &str) -> Option<String> {
     web_sys::window()?.local_storage().ok()??.get_item(key).ok()?
@@ -42,6 +44,13 @@ pub(crate) fn details() -> bool {
 /// Remembers whether Details is open.
 pub(crate) fn remember_details(is_open: bool) {
     write(DETAILS, if is_open { "1" } else { "0" });
+}
+
+/// Adds a challenge to the solved ones.
+pub(crate) fn remember_solved(id: &str) {
+    let known = read(SOLVED).unwrap_or_default();
+    let others = known.split(',').filter(|other| !["", id].contains(other));
+    write(SOLVED, &Vec::from_iter(others.chain([id])).join(","));
 }
 
 /// The part of the address after `#`, without it.

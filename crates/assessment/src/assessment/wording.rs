@@ -50,6 +50,15 @@ impl ResultLine {
         ResultLine::new(severity, lead, String::new())
     }
 
+    /// Clauses as one line of whole sentences, which stands out entirely. A name at its start keeps its case.
+    #[must_use]
+    pub fn of_clauses(severity: Severity, clauses: &str, starts_with_name: bool) -> ResultLine {
+        let mut letters = clauses.chars();
+        let first =
+            letters.next().map(|it| if starts_with_name { it } else { it.to_ascii_uppercase() });
+        ResultLine::short(severity, first.into_iter().chain(letters).chain(['.']).collect())
+    }
+
     /// The lead and the text, with a full stop.
     #[must_use]
     pub fn sentence(&self) -> String {
@@ -366,7 +375,11 @@ impl Assessment {
         });
         let others = others.map(|harm| self.describe(harm, lang));
         let text = words::join(lang, [self.records(details, lang)].into_iter().chain(others));
-        ResultLine::new(self.records_severity(), result::records(lang), text)
+        let is_name = match self.records_result(details) {
+            RecordsResult::OtherHarm(measure) => self.starts_with_name(measure, lang),
+            _ => false,
+        };
+        ResultLine::of_clauses(self.records_severity(), &text, is_name || lang == Lang::Ko)
     }
 
     /// Why the metadata is not safe in a run that has not lost it, as a clause.

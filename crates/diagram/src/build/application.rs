@@ -8,6 +8,7 @@ use highwater_engine::{Cluster, Event, PartitionId};
 use highwater_messages::application::ApplicationLabel as Label;
 use highwater_messages::caption;
 use highwater_protocol::RecordId;
+use highwater_protocol::control::UncleanElection;
 use highwater_protocol::quorum::is_majority;
 use highwater_protocol::retention::CleanupPolicy;
 use highwater_protocol::sorting::SharedSort;
@@ -87,6 +88,11 @@ impl SceneSnapshot {
             consumers: super::consumers::of(cluster, &spans, &Default::default()),
             transactions: super::records::transactions(cluster, &scene),
             quorum: quorum(cluster),
+            uses_zookeeper: cluster.kafka().uses_zookeeper(),
+            allows_unclean: cluster
+                .partitions()
+                .filter(|id| cluster.unclean_election(*id) == Some(UncleanElection::Enabled))
+                .collect(),
             metadata_ends: cluster
                 .voters()
                 .iter()

@@ -5,7 +5,7 @@ use highwater_messages::picture::{self, Term};
 use highwater_messages::{Label, capacity, hosts, marks};
 use highwater_protocol::BrokerId;
 
-use super::canvas::{CROWN, Canvas, class, cross, crown, menu_dots, rect, when};
+use super::canvas::{CROWN, Canvas, broker_icon, class, cross, crown, rect, when};
 use super::columns::{Column, has_header};
 use super::target::TargetKind;
 use super::text::{LINE, Line, prefixes};
@@ -22,6 +22,13 @@ const BACKGROUND: u32 = u32::MAX;
 /// The width of the sign of a stopped broker, with the space after it.
 const SIGN: i32 = 17;
 
+/// Draws the area behind all brokers.
+pub(super) fn background(canvas: &mut Canvas<'_>) {
+    if !canvas.diagram.is_collapsed() {
+        canvas.part(key::CLUSTER, vec![rect([Style::Cluster], canvas.frame.cluster, 8)]);
+    }
+}
+
 pub(super) fn draw(canvas: &mut Canvas<'_>) {
     let (diagram, frame, columns) = (canvas.diagram, canvas.frame, canvas.columns);
     for broker in &diagram.scene.brokers {
@@ -36,7 +43,7 @@ pub(super) fn draw(canvas: &mut Canvas<'_>) {
         let is_marked = diagram.marked_brokers.contains(BrokerId(broker.id))
             || diagram.is_detailed && details::differs(diagram, broker);
         let mut shapes =
-            vec![rect([Style::Card, state, when(is_marked, Style::Differs)], frame.card, 4)];
+            vec![rect([Style::Card, state, when(is_marked, Style::Differs)], frame.card, 6)];
         let replicas =
             diagram.scene.partitions.iter().zip(&columns.partitions).map(|(partition, column)| {
                 (partition, column, broker.lanes.iter().find(|lane| lane.partition == partition.id))
@@ -50,15 +57,17 @@ pub(super) fn draw(canvas: &mut Canvas<'_>) {
             if columns.power.w > 0 {
                 shapes.extend(canvas.power(node, !is_down, columns.power, top));
             }
-            shapes.push(menu_dots(columns.menu.centre()));
             let label = || diagram.locale.menu_button(broker.id);
             let left = columns.power.right();
             // The rest of a card in the map opens its partitions.
             let right = if diagram.is_map { columns.label.right() } else { frame.card.right() };
             let card = Box4 { x: left, w: right - left, ..frame.card };
             let menu = if columns.is_menu { card } else { columns.menu };
-            canvas.target(TargetKind::Menu(broker.id), menu.down(top), label);
+            let kind = TargetKind::Menu(broker.id);
+            shapes.extend(canvas.menu(kind, columns.menu.centre(), menu.down(top), label));
         }
+        let icon = columns.icon.filter(|_| columns.power.w == 0);
+        shapes.extend(icon.map(|x| broker_icon((x, columns.label.centre().1))));
         // Beside the log, the details of the only replica take the place of the status.
         let is_beside =
             diagram.is_detailed && !has_header(diagram, frame.card.w) && !broker.lanes.is_empty();
@@ -158,7 +167,7 @@ fn status(diagram: &Diagram<'_>, broker: &BrokerView) -> Vec<String> {
             notes.push(role)
         }
         RoleView::Follower(Some(leader)) => {
-            notes.extend([role, picture::fetches_from(lang, diagram.locale.id(BrokerId(leader)))]);
+            notes.push(picture::follower_of(lang, diagram.locale.id(BrokerId(leader))));
         }
         RoleView::Asking(_) => notes.insert(0, Term::Truncating.text(lang)),
         RoleView::Leader | RoleView::StaleLeader => {
@@ -185,6 +194,15 @@ fn status(diagram: &Diagram<'_>, broker: &BrokerView) -> Vec<String> {
 fn status_wordings(diagram: &Diagram<'_>, broker: &BrokerView) -> Vec<String> {
     let notes = status(diagram, broker);
     let mut status = prefixes(&notes);
+    if let Some(lane) = broker.lanes.first()
+        && matches!(lane.role, RoleView::Follower(Some(_)))
+        && broker.process == ProcessView::Running
+        && !(diagram.is_detailed
+            || diagram.has_several_partitions()
+            || diagram.subject.omitted.leader)
+    {
+        status.push(describe::role(broker, lane, diagram.locale.lang).to_ascii_lowercase());
+    }
     // In a compact diagram the role comes last, and stays if the notes before it have no room.
     if diagram.is_compact && broker.process == ProcessView::Running {
         status.extend(notes.last().cloned());
@@ -227,7 +245,7 @@ fn label(diagram: &Diagram<'_>, broker: &BrokerView, status: &[String], area: Bo
             || Line::first(status, Style::Note, area.right() - x - SIGN).is_some()
             || Line::first(status, Style::Note, area.right() - x).is_none());
     if has_sign {
-        shapes.extend(cross((x + 7, y), 7, diagram.outage_tone()));
+        shapes.extend(cross((x + 7, y), 7, Style::Bad));
         x += SIGN;
     }
     let (line, x, y) = if has_two_lines {
@@ -238,7 +256,7 @@ fn label(diagram: &Diagram<'_>, broker: &BrokerView, status: &[String], area: Bo
     let tone = match diagram.write_limit(broker.id) {
         Some(_) => Style::Stalled,
         None if diagram.has_unclean_shutdown(broker.id) => Style::Stalled,
-        None => when(broker.process.is_down(), diagram.outage_tone()),
+        None => when(broker.process.is_down(), Style::Bad),
     };
     shapes.extend(line.map(|line| line.tone(tone).at(x, y)));
     shapes

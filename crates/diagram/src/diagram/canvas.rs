@@ -113,7 +113,7 @@ impl<'a> Canvas<'a> {
         let side = r * 2 / 3;
         // It kills a process, which is not a power cut, so only the button that starts one has the power symbol.
         let icon = if is_up {
-            trace("M# #H#V#H#z", &[cx - side, cy - side, cx + side, cy + side, cx - side])
+            trace("M# #l-6 8h4l-1 6l6 -8h-4z", &[cx + 2, cy - 7])
         } else {
             trace(
                 "M# #v#M# #a# # 0 1 0 # 0",
@@ -124,6 +124,25 @@ impl<'a> Canvas<'a> {
             Shape::Circle { class: class([Style::Power, state]), cx, cy, r: size / 2 - 2 },
             Shape::path(class([Style::PowerIcon, state]), icon),
         ]
+    }
+
+    /// The sign of a row's menu, centred on a point. A press in `area` opens the menu.
+    pub(super) fn menu(
+        &mut self,
+        kind: TargetKind,
+        (x, y): (i32, i32),
+        area: Box4,
+        label: impl FnOnce() -> String,
+    ) -> Option<Shape> {
+        self.diagram.has_menus.then(|| {
+            self.target(kind, area, label);
+            Shape::path(class([Style::Menu]), trace("M# #h0m0 6h0m0 6h0", &[x, y - 6]))
+        })
+    }
+
+    /// The areas of the texts that are drawn so far.
+    pub(super) fn labels(&self) -> Vec<Box4> {
+        super::arrows::labels(&self.parts)
     }
 
     pub(super) fn finish(mut self) -> (Picture, Vec<Target>, Vec<(PictureTerm, Box4)>) {
@@ -174,9 +193,15 @@ pub(super) fn chevron_up((x, y): (i32, i32)) -> Shape {
     Shape::path(class([Style::Chevron]), trace("M# #l4 -4l4 4", &[x - 4, y + 2]))
 }
 
-/// The sign of a row's menu, centred on a point.
-pub(super) fn menu_dots((x, y): (i32, i32)) -> Shape {
-    Shape::path(class([Style::Menu]), trace("M# #h0m0 6h0m0 6h0", &[x, y - 6]))
+/// The sign of an application, a window, centred on a point.
+pub(super) fn application_icon((x, y): (i32, i32)) -> Shape {
+    Shape::path(class([Style::Icon]), trace("M# #h18v14h-18zm0 4h18", &[x - 9, y - 7]))
+}
+
+/// The sign of a broker, two servers in a rack, centred on a point.
+pub(super) fn broker_icon((x, y): (i32, i32)) -> Shape {
+    let outline = trace("M# #h18v6h-18zm3 3h1m-4 6h18v6h-18zm3 3h1", &[x - 9, y - 8]);
+    Shape::path(class([Style::Icon]), outline)
 }
 
 /// The outline behind a label that a sentence names.

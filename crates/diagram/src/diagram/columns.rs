@@ -21,6 +21,8 @@ pub(super) struct Columns {
     pub(super) menu: Box4,
     /// Whether the card is too small for more targets than its power button, so that the rest opens the menu.
     pub(super) is_menu: bool,
+    /// The middle of the icons, in a card with room for them. A row's power button takes the place of its icon.
+    pub(super) icon: Option<i32>,
     /// The broker's name and status: left of the log, or above it.
     pub(super) label: Box4,
     pub(super) partitions: Vec<Column>,
@@ -56,6 +58,9 @@ pub(super) enum HwLabel {
 
 /// The height of the epoch cache above a log.
 pub(super) const EPOCH_CACHE: i32 = 18;
+/// The width of an icon with the space after it, and the least width of a card that has one.
+const ICON: i32 = 28;
+const ICONS_FROM: i32 = 560;
 /// The least height of a record in a detailed diagram.
 const DETAILED_RECORD: i32 = 26;
 /// The least width of a replica in a detailed diagram.
@@ -148,7 +153,11 @@ impl Columns {
         let middle = head.h / 2;
         let power = Box4::around((card.x + 4 + power_w / 2, middle), power_w, power_w);
         let menu = Box4::around((card.right() - 2 - menu_w / 2, middle), menu_w, power_w);
-        let mut label = Box4 { x: power.right() + 4, w: menu.x - power.right() - 6, ..head };
+        let has_icons = card.w >= ICONS_FROM
+            && !(is_stacked || several || diagram.is_detailed || diagram.aligned.is_some());
+        let left = power.right() + if has_icons && power_w == 0 { ICON } else { 0 };
+        let icon = has_icons.then_some(i32::midpoint(power.x, left) + i32::from(power_w == 0) * 2);
+        let mut label = Box4 { x: left + 4, w: menu.x - left - 6, ..head };
         let body = if is_stacked {
             Box4 { x: card.x + 4, y: header - 2, w: card.w - 8, h: card.h - header + 2 }
         } else if diagram.aligned.is_some() && !several && !diagram.is_detailed {
@@ -213,7 +222,7 @@ impl Columns {
         if let ([only], true) = (&partitions[..], diagram.is_detailed && !is_stacked) {
             label = Box4 { y: only.role.y - 18, h: TARGET, ..label };
         }
-        Columns { power, menu, is_menu, label, partitions, added }
+        Columns { power, menu, is_menu, icon, label, partitions, added }
     }
 
     pub(super) fn partition(&self, id: u16) -> Option<&Column> {

@@ -39,7 +39,7 @@ impl Status {
 /// The controllers that are drawn.
 pub(super) fn nodes(diagram: &Diagram<'_>) -> Vec<Node> {
     if diagram.scene.controllers.is_empty() {
-        return Vec::from_iter(diagram.subject.controller.then_some(Node::Controller));
+        return Vec::from_iter(diagram.has_controller_box().then_some(Node::Controller));
     }
     diagram.scene.controllers.iter().map(|voter| Node::Voter(BrokerId(voter.id))).collect()
 }
@@ -72,7 +72,7 @@ fn single(diagram: &Diagram<'_>) -> Option<(Vec<String>, Style)> {
     let [partition] = &diagram.scene.partitions[..] else { return None };
     Some(match partition.leader {
         Some(leader) => (vec![diagram.locale.leader_label(leader)], Style::None),
-        None => (vec![Label::NoLeaderToFollow.text(lang).to_owned()], diagram.outage_tone()),
+        None => (vec![Label::NoLeaderToFollow.text(lang).to_owned()], Style::Stalled),
     })
 }
 
@@ -82,7 +82,7 @@ fn voter(diagram: &Diagram<'_>, id: u8) -> Status {
         return Status::default();
     };
     let (wordings, tone) = match (voter.is_up, voter.is_active, voter.votes) {
-        (false, ..) => (vec![Term::Down.text(lang)], diagram.outage_tone()),
+        (false, ..) => (vec![Term::Down.text(lang)], Style::Bad),
         (_, true, _) => (vec![Label::Active.text(lang).to_owned()], Style::Healthy),
         (_, _, true) => (vec![Term::Standby.text(lang)], Style::None),
         _ => (vec![Label::Observer.text(lang).to_owned(), Term::Observer.text(lang)], Style::None),
@@ -126,7 +126,7 @@ fn count(diagram: &Diagram<'_>) -> Option<([String; 2], Style)> {
         (diagram.applications?.quorum?, diagram.locale.lang);
     let short = marks::quorum_short(lang, running, total, majority);
     Some(if running < majority {
-        ([marks::no_majority(lang, running, total, majority), short], diagram.outage_tone())
+        ([marks::no_majority(lang, running, total, majority), short], Style::Stalled)
     } else {
         ([marks::quorum(lang, running, total, majority), short], Style::Healthy)
     })
@@ -194,7 +194,7 @@ fn labels(diagram: &Diagram<'_>, node: Node, status: &Status, area: Box4) -> Vec
     let mut x = area.x + name.width() + 4;
     let mut shapes = vec![name.at(area.x, y)];
     if status.is_up == Some(false) && x + 14 <= area.right() {
-        shapes.extend(cross((x + 7, y), 6, diagram.outage_tone()));
+        shapes.extend(cross((x + 7, y), 6, Style::Bad));
         x += 14;
     }
     let mut lines = status.lines.clone();

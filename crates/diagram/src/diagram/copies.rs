@@ -144,7 +144,7 @@ fn label(diagram: &Diagram<'_>, row: &CopyRow, area: Box4) -> Vec<Shape> {
         (area.x + name.width() + 4, 0)
     };
     let state = Line::first(&states, Style::Note, area.right() - x)
-        .map(|it| it.tone(when(row.is_down, diagram.outage_tone())).at(x, area.centre().1 + half));
+        .map(|it| it.tone(when(row.is_down, Style::Bad)).at(x, area.centre().1 + half));
     [name.at(area.x, area.centre().1 - half)].into_iter().chain(state).collect()
 }
 

@@ -78,7 +78,7 @@ pub(super) fn role(
     target(canvas, lane, mark, column.membership.down(top), &sets[0]);
     // Two lines are set closer than their targets are.
     let raised = if column.membership.y > column.role.y { 6 } else { 0 };
-    let tone = when(view.process.is_down(), canvas.diagram.outage_tone());
+    let tone = when(view.process.is_down(), Style::Bad);
     let role = Line::fit(&roles, Style::Note, column.role.w)
         .map(|line| line.tone(tone).at(column.role.x, column.role.centre().1));
     let set = Line::fit(&sets, Style::Note, column.membership.w)

@@ -1,14 +1,13 @@
 //! Requests and responses that stay in the still picture.
 //!
-//! A client's line has both labels. The request's arrow leaves the line on the left, and runs along the cards to the server.
-//! The response's arrow comes back on the right.
+//! A client's line has both labels. One arrow, in the column of the record, shows which way the data goes.
 
 use highwater_engine::Node;
 use highwater_messages::{Lang, marks};
 use highwater_protocol::BrokerId;
 
+use super::arrows::{self, Arrow};
 use super::canvas::{Canvas, when};
-use super::requests::arrow;
 use super::text::Line;
 use super::{Diagram, lanes};
 use crate::draw::{Shape, Style, key};
@@ -16,12 +15,10 @@ use crate::exchange::{Exchange, Request, Response};
 use crate::layout::Box4;
 use crate::model::{MessageShape, RoleView};
 
-/// The width beside the cards in which the arrows run.
-pub(super) const GUTTER: i32 = 10;
-/// The least space between the two labels.
-const SPACE: i32 = 14;
-/// The part of a line that an arrow takes at either end.
-const ARROW: i32 = 12;
+/// The space between the two labels.
+const SPACE: i32 = 8;
+/// The space at either end of a line.
+const MARGIN: i32 = 8;
 
 impl<'a> Diagram<'a> {
     /// The requests that the picture is about.
@@ -170,63 +167,103 @@ pub(super) fn describe(diagram: &Diagram<'_>) -> Vec<String> {
 
 pub(super) fn draw(canvas: &mut Canvas<'_>) {
     let (diagram, frame) = (canvas.diagram, canvas.frame);
+    if frame.exchange_lines.is_empty() {
+        return;
+    }
+    let exchanges = diagram.exchanges().iter();
+    let exchanges = exchanges.filter_map(|it| Some((it, frame.exchange_line(it.client)?)));
+    let requests = exchanges.clone().filter(|(exchange, _)| is_request(exchange));
+    let arrows = Vec::from_iter(requests.filter_map(|(it, line)| arrow(canvas, it, line)));
+    let areas = Vec::from_iter(arrows.iter().map(|(arrow, _)| arrow.area()));
     let mut shapes = Vec::new();
-    for exchange in diagram.exchanges() {
-        let server = match (exchange.server, exchange.client) {
-            (Some(node), _) => frame.node(node),
-            (None, Node::Member(id)) => frame.offsets_row(lanes::group_of(diagram, id)),
-            (None, _) => None,
-        };
-        if let Some((line, server)) = frame.exchange_line(exchange.client).zip(server) {
-            shapes.extend(of_exchange(canvas, exchange, line, server).into_iter().flatten());
-        }
+    for (exchange, line) in exchanges {
+        let texts = texts(diagram, exchange, line.w - 2 * MARGIN).unwrap_or_default();
+        shapes.extend(place(texts, line, &areas));
     }
     if let Some((leader, wordings)) = knowledge(diagram)
         && let Some(line) = frame.exchange_line(leader)
     {
-        let text = Line::first(&wordings, Style::Note, line.w - 2 * ARROW);
-        shapes.extend(text.map(|text| text.at(line.x + ARROW, line.centre().1)));
+        let text = Line::first(&wordings, Style::Note, line.w - 2 * MARGIN);
+        shapes.extend(place(Vec::from_iter(text), line, &areas));
     }
-    if !frame.exchange_lines.is_empty() {
-        canvas.part(key::EXCHANGES, shapes);
+    let mut labels = canvas.labels();
+    arrows::add_labels(&shapes, (0, 0), &mut labels);
+    // On a phone, labels can fill a record's column. Its arrow then stands right of the logs.
+    let log_end = canvas
+        .columns
+        .partitions
+        .first()
+        .map_or(0, |column| column.window.edge(diagram.scene.log_end(column.partition)));
+    for (arrow, shape) in arrows {
+        let arrow = arrow.avoiding(&labels, log_end + 8..=frame.card.right() + 2);
+        shapes.extend(arrow.draw(shape, &labels));
     }
+    canvas.part(key::EXCHANGES, shapes);
 }
 
-fn of_exchange(
-    canvas: &Canvas<'_>,
-    exchange: &Exchange,
-    line: Box4,
-    server: Box4,
-) -> Option<Vec<Shape>> {
-    let (diagram, centre) = (canvas.diagram, canvas.frame.centre);
-    let (x, y, room) = (line.x + ARROW, line.centre().1, line.w - 2 * ARROW);
-    let (requests, responses) =
-        (request_wordings(diagram, &exchange.request), response_wordings(diagram, exchange));
+/// The arrow of a request, or of its response if that has the data.
+fn arrow(canvas: &Canvas<'_>, exchange: &Exchange, line: Box4) -> Option<(Arrow, MessageShape)> {
+    let (diagram, frame, client) = (canvas.diagram, canvas.frame, exchange.client);
+    let column = canvas.columns.partitions.first()?;
+    let lanes = || diagram.scene.replicas(column.partition);
+    let offset = match (&exchange.request, &exchange.response) {
+        (_, Response::EpochEnd { offset, .. })
+        | (Request::Fetch { offset, .. } | Request::FetchInEpoch { offset, .. }, _) => *offset,
+        (Request::Commit(offset), _) => offset.saturating_sub(1),
+        (Request::Retry { record, .. }, _) => {
+            let copies = lanes().flat_map(|lane| &lane.cells).filter(|cell| cell.name == *record);
+            copies.map(|cell| cell.offset).max().unwrap_or(diagram.scene.log_end(column.partition))
+        }
+        _ => lanes().find(|lane| Node::Broker(BrokerId(lane.broker)) == client)?.leo,
+    };
+    let request = match (exchange.server, client) {
+        (Some(server), _) => Arrow::new(frame, column, (client, server), offset)?,
+        (None, Node::Member(id)) => {
+            let lane = frame.node(client).map(|lane| Box4 { h: lane.h - line.h, ..lane })?;
+            let rows = [lane, frame.offsets_row(lanes::group_of(diagram, id))?];
+            let [from, to] = rows.map(|row| arrows::in_row(column, offset, row));
+            Arrow::between(frame, (client, client), from, to)
+        }
+        (None, _) => return None,
+    };
+    Some(match exchange.request {
+        Request::Retry { .. } | Request::Commit(_) => (request, MessageShape::Request),
+        _ if exchange.response.is_sent() => (request.reversed(), MessageShape::Answer),
+        _ => (request, MessageShape::Request),
+    })
+}
+
+/// The labels of a request and of its response.
+fn texts(diagram: &Diagram<'_>, exchange: &Exchange, room: i32) -> Option<Vec<Line>> {
+    let requests = request_wordings(diagram, &exchange.request);
     if !is_request(exchange) {
-        return Some(vec![
-            Line::first(&requests, Style::Strong, room)?.tone(Style::Stalled).at(x, y),
-        ]);
+        return Some(vec![Line::first(&requests, Style::Strong, room)?.tone(Style::Stalled)]);
     }
+    let (sign, font) =
+        if exchange.response.is_sent() { ('→', Style::Strong) } else { ('·', Style::Note) };
     // The response says more than the longer wording of its request.
-    let (request, response) = responses.iter().find_map(|text| {
-        let response = Line::first(&[text], Style::Strong, room)?;
-        Some((Line::first(&requests, Style::Strong, room - response.width() - SPACE)?, response))
-    })?;
-    let server_y = server.y + server.h.min(2 * ARROW) / 2;
-    let (left, right) = (centre.x - GUTTER + 3, centre.right() + GUTTER - 3);
-    let mut shapes = arrow(
-        &[(x - 3, y), (left, y), (left, server_y), (server.x + 2, server_y)],
-        MessageShape::Request,
-    );
-    let response_x = (x + request.width() + SPACE)
-        .max((line.centre().0 - ARROW).min(line.right() - ARROW - response.width()).min(x + 200));
-    if exchange.response.is_sent() {
-        let end = (response_x + response.width() + 3, y);
-        let points = [(server.right(), server_y), (right, server_y), (right, y), end];
-        shapes.extend(arrow(&points, MessageShape::Answer));
-    }
-    let font = if exchange.response.is_sent() { Style::Strong } else { Style::Note };
-    shapes.push(request.at(x, y));
-    shapes.push(response.font(font).tone(response_tone(&exchange.response)).at(response_x, y));
-    Some(shapes)
+    response_wordings(diagram, exchange).iter().find_map(|text| {
+        let response = Line::first(&[format!("{sign} {text}")], font, room)?;
+        let request = Line::first(&requests, Style::Strong, room - response.width() - SPACE)?;
+        Some(vec![request, response.tone(response_tone(&exchange.response))])
+    })
+}
+
+/// Writes texts on a line, beside the arrows that cross it if there is room for that.
+fn place(texts: Vec<Line>, line: Box4, arrows: &[Box4]) -> Vec<Shape> {
+    let y = line.centre().1;
+    let starts = |arrows: &[Box4]| {
+        let mut x = line.x + MARGIN;
+        let starts = Vec::from_iter(texts.iter().map(|text| {
+            while let Some(arrow) = arrows.iter().find(|arrow| arrow.overlaps(text.area(x, y))) {
+                x = arrow.right();
+            }
+            let start = x;
+            x += text.width() + SPACE;
+            start
+        }));
+        (x <= line.right() || arrows.is_empty()).then_some(starts)
+    };
+    let starts = starts(arrows).or_else(|| starts(&[])).unwrap_or_default();
+    texts.into_iter().zip(starts).map(|(text, x)| text.at(x, y)).collect()
 }

@@ -2,13 +2,14 @@
 
 use highwater_engine::Node;
 
+use super::arrows::{self, Arrow};
 use super::canvas::{class, rect};
 use super::columns::Column;
-use super::text::Line;
+use super::text::{LINE, Line};
 use super::{Diagram, Drawing};
 use crate::draw::{Shape, Style, hue};
 use crate::layout::Box4;
-use crate::model::Span;
+use crate::model::{MessageShape, Span};
 use crate::sketch::travel::{Flight, Freight, News, Travel};
 
 /// A straight path.
@@ -29,6 +30,13 @@ impl Route {
     }
 }
 
+/// The way of a message from one row to another.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub struct Transfer {
+    pub route: Route,
+    arrow: Arrow,
+}
+
 /// What a message in transit looks like.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum PacketLook {
@@ -44,57 +52,46 @@ impl Drawing {
         self.frame.node(node)
     }
 
-    /// The path between two nodes, if both are drawn. At a broker it ends on the record at `offset`;
-    /// without an offset, and at other nodes, on the edge that faces the other end.
+    /// The way of a record or a response, in the column of an offset. A record leaves and reaches the producer at its
+    /// place in that lane, which also stands for a missing offset.
     #[must_use]
-    pub fn route(
+    pub fn transfer(
         &self,
-        from: Node,
-        to: Node,
+        record: Option<u32>,
+        (from, to): (Node, Node),
         partition: u16,
         offset: Option<u32>,
-    ) -> Option<Route> {
+    ) -> Option<Transfer> {
         let column = self.columns.partition(partition)?;
         // One row has no way from a leader to its follower.
         let is_replication = from != to && matches!((from, to), (Node::Broker(_), Node::Broker(_)));
         if is_replication && self.frame.collapsed.is_some() {
             return None;
         }
-        let area = |node| {
-            let area = self.node(node)?;
-            let (Node::Broker(_), Some(offset)) = (node, offset) else { return Some(area) };
-            let x = column.cell(offset).map_or(column.window.edge(offset), |cell| cell.centre().0);
-            Some(Box4::around((x, area.y + column.log.centre().1), 0, 0))
+        let place = self.writes.iter().find(|(id, _)| Some(*id) == record).map(|(_, place)| *place);
+        let above = || {
+            let is_below = |offset: &u32| column.window.cell_x(*offset) == place.map(|it| it.x);
+            column.window.offsets().find(is_below)
         };
-        let facing = |area: Box4, other: Box4| {
-            let (x, y) = other.centre();
-            let is_beside = other.right() < area.x || area.right() < other.x;
-            let y = if is_beside { area.centre().1 } else { y.min(area.bottom()).max(area.y) };
-            (x.min(area.right()).max(area.x), y)
-        };
-        let (from, to) = (area(from)?, area(to)?);
-        Some(Route { from: facing(from, to), to: facing(to, from) })
+        let offset = offset.or_else(above).unwrap_or(u32::MAX);
+        let arrow = Arrow::new(&self.frame, column, (from, to), offset)?;
+        let centre =
+            |node, own: Box4| place.filter(|_| node == Node::Producer).unwrap_or(own).centre();
+        let route = Route { from: centre(from, arrow.from), to: centre(to, arrow.to) };
+        Some(Transfer { route, arrow })
     }
 
-    /// The same for a record, which leaves and reaches the producer at its place in the lane.
+    /// The arrow along which a message travels, with the request's name beside it if that has room.
     #[must_use]
-    pub fn route_of(
-        &self,
-        record: Option<u32>,
-        (from, to): (Node, Node),
-        partition: u16,
-        offset: Option<u32>,
-    ) -> Option<Route> {
-        let route = self.route(from, to, partition, offset)?;
-        let Some((_, place)) = self.writes.iter().find(|(id, _)| Some(*id) == record) else {
-            return Some(route);
-        };
-        let at_broker = |(x, y)| (if offset.is_some() { x } else { place.centre().0 }, y);
-        Some(match (from, to) {
-            (Node::Producer, _) => Route { from: place.centre(), to: at_broker(route.to) },
-            (_, Node::Producer) => Route { from: at_broker(route.from), to: place.centre() },
-            _ => route,
-        })
+    pub fn arrow(&self, key: u32, transfer: Transfer, name: Option<&str>) -> Shape {
+        let (labels, Arrow { from, to, x }) = (arrows::labels(&self.picture.parts), transfer.arrow);
+        let mut shapes = transfer.arrow.draw(MessageShape::Answer, &labels);
+        let (gap, x) = (self.frame.card.h + self.frame.gap - to.h, x.max(to.right()) + 6);
+        let y = if from.y < to.y { to.y - gap / 2 } else { to.bottom() + gap / 2 };
+        let name = name.and_then(|name| Line::first(&[name], Style::Note, self.picture.width - x));
+        let is_free = |name: &Line| labels.iter().all(|label| !label.overlaps(name.area(x, y)));
+        shapes.extend(name.filter(|name| gap >= LINE && is_free(name)).map(|name| name.at(x, y)));
+        Shape::group(key, class([Style::Diagram]), (0, 0), shapes)
     }
 
     /// A message with its text, after so many thousandths of its route.
@@ -169,17 +166,18 @@ impl Diagram<'_> {
         let offset = write
             .filter(|_| travel.to == Node::Producer)
             .map_or(Some(offset), |write| write.offset);
-        let route = drawing.route_of(
+        let transfer = drawing.transfer(
             write.map(|write| write.id),
             (travel.from, travel.to),
             travel.partition,
             offset,
         )?;
-        let (shapes, Route { from, to }) = drawing.pill(&text, look, route, column)?;
+        let (shapes, Route { from, to }) = drawing.pill(&text, look, transfer.route, column)?;
         // The inner group is animated, so that the outer one keeps the starting point.
         let moving = Shape::group(0, class([Style::Fly]), (0, 0), shapes);
         let shape = Shape::group(key, class([Style::Diagram]), from, vec![moving]);
-        Some(Flight { shape, by: (to.0 - from.0, to.1 - from.1) })
+        let arrow = drawing.arrow(key, transfer, None);
+        Some(Flight { arrow, shape, by: (to.0 - from.0, to.1 - from.1) })
     }
 
     /// The name of the first record and how many follow, or just their number.

@@ -7,11 +7,12 @@ use highwater_engine::Node;
 
 use super::links::{Side, Tracks};
 use super::panels::PANEL;
-use super::target::TARGET;
+use super::target::{TARGET, TOUCH_TARGET};
 use super::text::LINE;
 use super::timeouts::TIMEOUT_ROW;
 use super::{
-    Diagram, PictureSize, columns, controllers, exchanges, lanes, map, producer, racks, watermark,
+    Diagram, PictureSize, columns, controller_line, controllers, lanes, map, producer, racks,
+    watermark,
 };
 use crate::layout::Box4;
 
@@ -47,6 +48,8 @@ pub(super) struct Frame {
     pub(super) centre: Box4,
     /// The space between two cards.
     pub(super) gap: i32,
+    /// The area behind the brokers, which sets them apart from the applications.
+    pub(super) cluster: Box4,
     /// The ISR's label, or the names of several partitions.
     pub(super) heading: Box4,
     /// The line below the brokers that labels the leader's high watermark.
@@ -75,8 +78,7 @@ pub(super) struct Frame {
     pub(super) hidden_brokers: usize,
     pub(super) hidden_members: usize,
     pub(super) tracks: Tracks,
-    /// The width on either side of the cards in which the arrows of requests run. The tracks are beyond it.
-    pub(super) arrows: i32,
+
     /// The height that each card has for its request's line.
     pub(super) card_line: i32,
     /// Where the requests of a detailed diagram move. Those of the controllers are on the left, unless
@@ -126,6 +128,11 @@ pub(super) fn least_height(diagram: &Diagram<'_>) -> i32 {
     if frame.is_narrow { cards } else { cards.max(column) }
 }
 
+pub(super) fn height_for_buttons(diagram: &Diagram<'_>) -> i32 {
+    let taller = if diagram.is_compact { TOUCH_TARGET + TOUCH_GAP - (TARGET + 2) } else { 0 };
+    least_height(diagram) + row_count(diagram) * taller
+}
+
 /// The height of all rows but the cards and their headings, with consumers' lanes of a given height.
 fn other_rows_height(diagram: &Diagram<'_>, card_width: i32, lane: i32) -> i32 {
     let focus = &diagram.subject.focus;
@@ -137,7 +144,7 @@ fn other_rows_height(diagram: &Diagram<'_>, card_width: i32, lane: i32) -> i32 {
         + watermark::label_height(diagram)
         + lanes.sum::<i32>()
         + (focus.notes.len() as i32 + lines) * LINE
-        + if focus.timeouts.is_empty() { 0 } else { TIMEOUT_ROW }
+        + if diagram.has_timeout_row() { TIMEOUT_ROW } else { 0 }
         + diagram.panels().len() as i32 * PANEL
 }
 
@@ -200,7 +207,10 @@ fn row_count(diagram: &Diagram<'_>) -> i32 {
 
 fn headings_height(diagram: &Diagram<'_>) -> i32 {
     let of_copies: i32 = diagram.copies().iter().map(|it| it.heading_height()).sum();
-    of_copies + names_height(diagram) + (HEADING + PADDING) * racks::regions(diagram).len() as i32
+    of_copies
+        + controller_line::own_height(diagram)
+        + names_height(diagram)
+        + (HEADING + PADDING) * racks::regions(diagram).len() as i32
 }
 
 /// The height of the partitions' names and ISR sizes.
@@ -235,17 +245,16 @@ impl Frame {
         let all = Box4 { x: margin, y: top, w: size.width - 2 * margin, h: size.height - 2 * top };
         let tracks = Tracks::new(diagram, is_narrow);
         let left = side.unwrap_or(0);
-        let has_arrows = exchange_line_counts(diagram) != [0; 3];
-        let arrows = if has_arrows { exchanges::GUTTER } else { 0 };
-        let mut before = left + arrows + tracks.width(Side::Left) + if left > 0 { 6 } else { 0 };
-        let mut after = arrows + tracks.width(Side::Right);
+
+        let mut before = left + tracks.width(Side::Left) + if left > 0 { 6 } else { 0 };
+        let mut after = tracks.width(Side::Right);
         if diagram.is_detailed && is_narrow {
             after = after.max(REQUESTS_WIDTH_NARROW);
         } else if diagram.is_detailed {
             (before, after) = (before.max(left + REQUESTS_WIDTH), after.max(REQUESTS_WIDTH));
         }
         let centre = Box4 { x: all.x + before, w: all.w - before - after, ..all };
-        let mut frame = Frame { is_narrow, centre, tracks, arrows, ..Frame::default() };
+        let mut frame = Frame { is_narrow, centre, tracks, ..Frame::default() };
         if is_narrow {
             frame.place_strip(diagram, &nodes);
         } else {

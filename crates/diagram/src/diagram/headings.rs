@@ -9,13 +9,16 @@ use highwater_protocol::produce::{Acks, admit};
 
 use super::canvas::{Canvas, chevron, chevron_up, class, label_mark};
 use super::target::{PictureTerm, TargetKind};
-use super::text::{LINE, Line};
-use super::{Diagram, footer, membership};
+use super::text::{LINE, Line, text_width};
+use super::{Diagram, controller_line, footer, membership};
 use crate::draw::{Shape, Style, key};
 use crate::focus::Replicas;
 use crate::layout::Box4;
 use crate::mark::Mark;
 use crate::model::{MembershipView, PartitionView, ProcessView};
+
+/// A narrower compact diagram has no room for the name of its partition.
+const NAMED_WIDTH: i32 = 600;
 
 pub(super) fn minimum(diagram: &Diagram<'_>, partition: &PartitionView) -> usize {
     effective_min_isr(partition.min_isr.into(), partition.replicas.len(), diagram.scene.generation)
@@ -32,7 +35,7 @@ pub(super) fn tone(diagram: &Diagram<'_>, partition: &PartitionView, set: Member
     let is_short = admit(Acks::All, partition.isr.len(), minimum(diagram, partition)).is_err();
     match set {
         _ if diagram.is_forgotten(partition) => Style::Bad,
-        MembershipView::Isr if is_short || partition.leader.is_none() => diagram.outage_tone(),
+        MembershipView::Isr if is_short || partition.leader.is_none() => Style::Stalled,
         MembershipView::Isr if stalled(diagram, partition) > 0 => Style::Stalled,
         MembershipView::Isr => Style::Healthy,
         MembershipView::Elr => Style::Eligible,
@@ -134,7 +137,7 @@ fn heading(canvas: &mut Canvas<'_>, partition: &PartitionView) -> Vec<Shape> {
     let tone = tone(diagram, partition, MembershipView::Isr);
     let (y, mut room) = (area.centre().1, area.w - 12);
     let mut shapes = Vec::new();
-    if !diagram.subject.omitted.isr {
+    if membership::has_band(diagram, partition) {
         shapes.extend(membership::band(Box4 { y: area.y + 2, h: area.h - 3, ..area }, 1, tone));
     }
     let target = |x, w| Box4 { x, y: area.y, w, h: diagram.target_size() };
@@ -144,6 +147,12 @@ fn heading(canvas: &mut Canvas<'_>, partition: &PartitionView) -> Vec<Shape> {
             let w = meaning.width() + 22;
             shapes.extend(footer::record_key(Style::Committed, meaning, (area.right() - w, y)));
             room -= w;
+        } else if area.w >= NAMED_WIDTH
+            && let Some(name) = Line::fit(&[&partition.name], Style::Note, room / 4)
+        {
+            room -= name.width() + 10;
+            let x = area.right() - 8 - name.width();
+            shapes.push(name.at(x, y));
         }
     } else if let Some(name) = Line::fit(&[&partition.name], Style::Strong, room / 3) {
         let has_sign =
@@ -154,15 +163,39 @@ fn heading(canvas: &mut Canvas<'_>, partition: &PartitionView) -> Vec<Shape> {
         room -= w + 10;
     }
     let wordings = isr_heading(diagram, partition);
-    let Some(line) = Line::fit(&wordings, Style::Strong, room) else { return shapes };
+    let mut free = Box4 { x: area.x + 8, w: room, ..area };
+    match controller_line::own_height(diagram) {
+        0 => {
+            // Where only one of them fits, the ISR's label gives way to a running timeout unless the sentence needs it.
+            let can_give_way = diagram.session().is_some() && !diagram.is_isr_marked;
+            let has_minimum =
+                |text: &&String| text.matches(char::is_alphabetic).count() > "ISR".len();
+            let mut named = wordings.iter().filter(|text| text.contains("ISR"));
+            let short = named.clone().rfind(|text| diagram.is_isr_marked && has_minimum(text));
+            let short = short.or(named.next_back()).or(wordings.last());
+            let kept =
+                short.filter(|_| !can_give_way).map_or(0, |it| text_width(it, Style::Strong) + 8);
+            free = controller_line::draw(diagram, partition, free, kept, &mut shapes);
+        }
+        h => {
+            let line = Box4 { y: area.y - h + 2, h, w: area.w - 12, ..free };
+            controller_line::draw(diagram, partition, line, 0, &mut shapes);
+        }
+    }
+    let named = wordings.iter().filter(|text| text.contains("ISR") || free.x == area.x + 8);
+    let Some(line) = Line::first(&Vec::from_iter(named), Style::Strong, free.w).or_else(|| {
+        Line::fit(&wordings, Style::Strong, free.w).filter(|_| diagram.session().is_none())
+    }) else {
+        return shapes;
+    };
     if let Some(broker) = partition.isr.first().or(partition.replicas.first())
         && !diagram.is_compact
     {
         let mark = Mark::Membership { broker: *broker, partition: partition.id };
         let kind = TargetKind::Region { mark, is_isr: true };
-        canvas.target(kind, target(area.x + 4, line.width() + 8), || wordings[0].clone());
+        canvas.target(kind, target(free.x - 4, line.width() + 8), || wordings[0].clone());
     }
-    shapes.extend(isr_label(canvas, line.tone(tone), (area.x + 8, y)));
+    shapes.extend(isr_label(canvas, line.tone(tone), (free.x, y)));
     shapes
 }
 

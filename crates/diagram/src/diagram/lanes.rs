@@ -9,11 +9,11 @@ use std::borrow::Cow;
 use highwater_engine::Node;
 use highwater_messages::picture::{self, Term};
 
-use super::Diagram;
-use super::canvas::{Canvas, class, cross, menu_dots, rect, when};
+use super::canvas::{Canvas, application_icon, class, cross, rect, when};
 use super::columns::{self, Column};
 use super::target::TargetKind;
 use super::text::{LINE, Line};
+use super::{Diagram, records};
 use crate::consumers::{Work, WorkMark};
 use crate::draw::{Shape, Style, key};
 use crate::layout::Box4;
@@ -194,20 +194,25 @@ fn lane(canvas: &mut Canvas<'_>, row: Row, card: Box4) -> Vec<Shape> {
     let node = if let Row::Consumer(node) = row { Some(node) } else { None };
     let status = node.map(|node| Status::of(diagram, node)).unwrap_or_default();
     let mut shapes =
-        vec![rect([Style::Peer, when(status.is_up == Some(false), Style::Off)], card, 4)];
+        vec![rect([Style::Application, when(status.is_up == Some(false), Style::Off)], card, 4)];
     let line = node.and_then(|node| canvas.frame.exchange_line(node));
     let area = Box4 { h: card.h - line.map_or(0, |line| line.h), ..card };
     let (mut head, body) = if has_header(diagram, card.w) {
         let head = Box4 { h: area.h - MARKS_BELOW, ..area };
         (head, Box4 { y: head.bottom(), h: MARKS_BELOW - 3, ..area })
     } else {
-        let h = (area.h - 4).min(28);
+        let h = (area.h - 4).min(if diagram.is_compact { 38 } else { 28 });
         let start = columns.partitions.first().map_or(area.right(), |column| column.area.x);
         let w = if start < area.x + NAME_MIN { NAME_OVER_LOG } else { start - area.x };
         (Box4 { w, ..area }, Box4 { y: area.centre().1 - h / 2, h, x: area.x + w, w: area.w - w })
     };
     if let Some(node) = node.filter(|_| diagram.is_interactive) {
         shapes.extend(buttons(canvas, node, status.is_up, area, &mut head));
+    }
+    if let Some(x) = columns.icon.filter(|_| head.x == area.x) {
+        shapes.push(application_icon((x, head.centre().1)));
+        let taken = columns.label.x - 8 - head.x;
+        head = Box4 { x: head.x + taken, w: head.w - taken, ..head };
     }
     let (labels, has_status) =
         label(diagram, row, &status, Box4 { x: head.x + 8, w: head.w - 10, ..head });
@@ -220,11 +225,19 @@ fn lane(canvas: &mut Canvas<'_>, row: Row, card: Box4) -> Vec<Shape> {
             shapes.push(rect([Style::Region, Style::Healthy], area, 4));
         }
         let own = marks.iter().filter(|mark| mark.partition == column.partition);
-        let tiles = own.filter_map(|mark| {
+        let tiles = own.clone().filter_map(|mark| {
             let place = Box4 { y: body.y + 1, h: body.h - 2, ..column.cell(mark.offset)? };
-            (body.x <= place.x).then(|| tiles::of(mark, place))
+            (body.x <= place.x).then(|| tiles::of(diagram, mark, place))
         });
         shapes.push(Shape::group(column.partition.into(), class([]), (0, 0), tiles.collect()));
+        // An unmarked gap between two records would look like a record that was never read.
+        for (fold, x) in &column.window.folds {
+            let mut drawn = own.clone().filter(|mark| column.cell(mark.offset).is_some());
+            if drawn.clone().any(|it| it.offset < fold.from) && drawn.any(|it| fold.to <= it.offset)
+            {
+                shapes.push(records::dots((*x, body.centre().1)));
+            }
+        }
     }
     if let [only] = &columns.partitions[..] {
         let mut notes = status.notes(diagram, node, only.partition, &marks);
@@ -245,7 +258,7 @@ fn buttons(
     head: &mut Box4,
 ) -> Vec<Shape> {
     let (diagram, y) = (canvas.diagram, head.centre().1);
-    let mut shapes = vec![menu_dots((canvas.columns.menu.centre().0, y))];
+    let mut shapes = Vec::new();
     if let Some(is_up) = is_up {
         let size = diagram.target_size().max(canvas.columns.power.w.min(head.h));
         let button =
@@ -255,11 +268,12 @@ fn buttons(
         *head = Box4 { x: head.x + taken, w: head.w - taken, ..*head };
     }
     let left = head.x + if is_up.is_some() { 4 } else { 0 };
-    canvas.target(
+    shapes.extend(canvas.menu(
         TargetKind::ClientMenu(node),
+        (canvas.columns.menu.centre().0, y),
         Box4 { x: left, w: area.right() - left, ..area },
         || picture::client_menu(diagram.locale.lang, diagram.locale.heading(node)),
-    );
+    ));
     head.w = head.w.min(canvas.columns.menu.x - head.x);
     shapes
 }
@@ -275,7 +289,7 @@ fn label(diagram: &Diagram<'_>, row: Row, status: &Status, area: Box4) -> (Vec<S
     let y = middle - if below.is_some() { LINE / 2 - 1 } else { 0 };
     let mut shapes = vec![name.at(area.x, y)];
     if status.has_failed && after + 14 <= area.right() {
-        shapes.extend(cross((after + 7, y), 6, diagram.outage_tone()));
+        shapes.extend(cross((after + 7, y), 6, Style::Bad));
         after += 17;
     }
     let line = match below {

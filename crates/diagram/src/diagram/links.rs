@@ -74,7 +74,7 @@ impl Tracks {
 }
 
 /// A finger cuts links in the brokers' menus.
-fn has_buttons(diagram: &Diagram<'_>) -> bool {
+pub(super) fn has_buttons(diagram: &Diagram<'_>) -> bool {
     diagram.is_interactive && diagram.has_wires && !diagram.is_touch && !diagram.is_compact
 }
 
@@ -203,7 +203,7 @@ pub(super) fn draw(canvas: &mut Canvas<'_>) {
     let (diagram, frame) = (canvas.diagram, canvas.frame);
     let (mut lines, mut signs) = (Vec::new(), Vec::new());
     for track in &frame.tracks.tracks {
-        let distance = frame.arrows + track.index * frame.tracks.pitch + frame.tracks.pitch / 2;
+        let distance = track.index * frame.tracks.pitch + frame.tracks.pitch / 2;
         let x = match track.side {
             Side::Left => frame.centre.x - distance - 1,
             Side::Right => frame.centre.right() + distance + 1,
@@ -224,11 +224,11 @@ pub(super) fn draw(canvas: &mut Canvas<'_>) {
             if !diagram.has_wires && !is_cut && is_leader {
                 continue;
             }
-            let style = class([Style::Link, when(is_cut, diagram.outage_tone())]);
+            let style = class([Style::Link, when(is_cut, Style::Stalled)]);
             lines.push(Shape::path(style, format!("{start}V{y}{finish}")));
             // Records flow to the follower.
             for (to, from, y) in [(end, track.hub, y), (track.hub, end, hub_y)] {
-                if !is_cut && frame.arrows == 0 && follows(diagram, to, from) {
+                if !is_cut && follows(diagram, to, from) {
                     signs.push(Shape::path(
                         class([Style::Arrow]),
                         trace("M# #l8 -5v10z", &[frame.card.right() - 2, y]),
@@ -244,7 +244,7 @@ pub(super) fn draw(canvas: &mut Canvas<'_>) {
                 signs.extend(cross(
                     (x, y),
                     if has_buttons(diagram) { 9 } else { 7 },
-                    diagram.outage_tone(),
+                    Style::Stalled,
                 ));
             } else if has_buttons(diagram) {
                 signs.push(Shape::Circle { class: class([Style::Knob]), cx: x, cy: y, r: 6 });

@@ -5,9 +5,9 @@ use highwater_messages::picture;
 use super::canvas::{Canvas, rect};
 use super::columns::Column;
 use super::frame::PADDING;
-use super::headings;
 use super::target::{PictureTerm, TargetKind};
 use super::text::Line;
+use super::{Diagram, headings};
 use crate::draw::{Shape, Style};
 use crate::layout::Box4;
 use crate::mark::Mark;
@@ -15,6 +15,12 @@ use crate::model::{LaneView, MembershipView, PartitionView, ProcessView};
 
 /// The width of the shortest label of a member of the ELR.
 pub(super) const ELR_WIDTH: i32 = 30;
+
+/// Whether the ISR's members are tinted. A compact diagram of traffic does that only when they are not all replicas.
+pub(super) fn has_band(diagram: &Diagram<'_>, partition: &PartitionView) -> bool {
+    let is_plain = diagram.is_compact && diagram.subject.has_traffic;
+    !diagram.subject.omitted.isr && (!is_plain || partition.isr.len() < partition.replicas.len())
+}
 
 /// A tint over a row, and a bar beside it that reaches across the gap to the next row.
 pub(super) fn band(row: Box4, gap: i32, tone: Style) -> [Shape; 2] {
@@ -37,7 +43,9 @@ pub(super) fn background(
         (_, true) if omitted.isr => vec![rect([Style::Peer], column.area.grown(-3), 6)],
         (MembershipView::Outside, _) => Vec::new(),
         (_, true) => vec![rect([Style::Region, tone], column.area.grown(-1), 6)],
-        (MembershipView::Isr, false) if !omitted.isr => band(frame.card, frame.gap, tone).into(),
+        (MembershipView::Isr, false) if has_band(diagram, partition) => {
+            band(frame.card, frame.gap, tone).into()
+        }
         (_, false) => Vec::new(),
     }
 }

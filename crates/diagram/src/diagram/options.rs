@@ -34,6 +34,12 @@ impl<'a> Diagram<'a> {
         Diagram { has_wires: false, ..self }
     }
 
+    /// Leaves out the menus of the brokers and the clients.
+    #[must_use]
+    pub fn without_menus(self) -> Self {
+        Diagram { has_menus: false, ..self }
+    }
+
     /// Draws several partitions as a map if their logs don't fit side by side.
     #[must_use]
     pub fn with_map(mut self) -> Self {

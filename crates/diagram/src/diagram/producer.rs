@@ -7,9 +7,9 @@ mod tiles;
 use std::borrow::Cow;
 
 use highwater_engine::Node;
-use highwater_messages::picture;
+use highwater_messages::{caption, picture};
 
-use super::canvas::{Canvas, class, menu_dots, rect, when};
+use super::canvas::{Canvas, application_icon, class, rect, when};
 use super::target::{PictureTerm, TargetKind};
 use super::text::{LINE, Line};
 use super::{Diagram, progress, records};
@@ -96,6 +96,15 @@ pub(super) fn draw(canvas: &mut Canvas<'_>) -> Vec<(u32, Box4)> {
     }
     let name = [diagram.locale.heading(Node::Producer)];
     text.push(Line::fit(&name, Style::Strong, inner.w));
+    let records_start = first.window.cell_edges(first.log.right()).next().unwrap_or(text.right);
+    // A compact diagram has no other sign of what a write waits for.
+    if let Some(write) = writes.records.last().filter(|_| diagram.is_compact && is_summary_below) {
+        text.push(Line::first(
+            &[caption::acks(write.acks)],
+            Style::Note,
+            records_start - text.x - SPACE,
+        ));
+    }
     let name_end = text.x;
     if is_summary_below {
         (text.x, text.y) = (inner.x, text.y + LINE);
@@ -105,7 +114,7 @@ pub(super) fn draw(canvas: &mut Canvas<'_>) -> Vec<(u32, Box4)> {
     let limit = if has_two_lines || diagram.is_map {
         text.right - notes.first().map_or(0, |note| note.least_width() + SPACE)
     } else {
-        first.window.cell_edges(first.log.right()).next().unwrap_or(text.right)
+        records_start
     };
     let line = summary.and_then(|summary| {
         let least = if has_two_lines { 0 } else { summary.least_width() };
@@ -158,7 +167,8 @@ pub(super) fn draw(canvas: &mut Canvas<'_>) -> Vec<(u32, Box4)> {
 fn card(canvas: &mut Canvas<'_>, area: Box4) -> (Vec<Shape>, Box4) {
     let diagram = canvas.diagram;
     let is_up = diagram.applications.and_then(|snapshot| snapshot.producer_is_up);
-    let mut shapes = vec![rect([Style::Peer, when(is_up == Some(false), Style::Off)], area, 4)];
+    let mut shapes =
+        vec![rect([Style::Application, when(is_up == Some(false), Style::Off)], area, 4)];
     let (mut left, mut right) = (area.x, area.right() - 4);
     if diagram.is_interactive {
         let (size, y) = (diagram.target_size(), area.centre().1);
@@ -168,12 +178,15 @@ fn card(canvas: &mut Canvas<'_>, area: Box4) -> (Vec<Shape>, Box4) {
             left = button.right();
         }
         let x = if diagram.is_touch { right } else { canvas.columns.menu.centre().0 };
-        shapes.push(menu_dots((x, y)));
         right = x - 4;
         let menu = Box4 { x: left, w: area.right() - left, ..area };
-        canvas.target(TargetKind::ClientMenu(Node::Producer), menu, || {
+        shapes.extend(canvas.menu(TargetKind::ClientMenu(Node::Producer), (x, y), menu, || {
             picture::client_menu(diagram.locale.lang, diagram.locale.heading(Node::Producer))
-        });
+        }));
+    }
+    if let Some(x) = canvas.columns.icon.filter(|_| left == area.x) {
+        shapes.push(application_icon((x, area.centre().1)));
+        left = canvas.columns.label.x - 8;
     }
     (shapes, Box4 { x: left + 8, w: right - left - 8, ..area })
 }

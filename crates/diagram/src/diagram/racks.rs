@@ -75,15 +75,15 @@ pub(super) fn draw(canvas: &mut Canvas<'_>) {
         let cut = cut_off
             .reduce(|a, b| format!("{a}, {b}"))
             .map(|names| picture::no_link_to(lang, names));
-        shapes.push(rect([Style::Rack, when(cut.is_some(), diagram.outage_tone())], *area, 10));
+        shapes.push(rect([Style::Rack, when(cut.is_some(), Style::Stalled)], *area, 10));
         let (y, mut room) = (area.y + HEADING / 2, area.w - 20);
         if let Some(line) =
             cut.and_then(|text| Line::fit(&[text], Style::Strong, room * 2 / 3 - 20))
         {
             let x = area.right() - 10 - line.width();
             room -= line.width() + 28;
-            shapes.extend(cross((x - 11, y), 7, diagram.outage_tone()));
-            shapes.push(line.tone(diagram.outage_tone()).at(x, y));
+            shapes.extend(cross((x - 11, y), 7, Style::Stalled));
+            shapes.push(line.tone(Style::Stalled).at(x, y));
         }
         shapes.extend(
             Line::fit(&prefixes(&notes), Style::Strong, room).map(|line| line.at(area.x + 12, y)),

@@ -37,6 +37,8 @@ pub struct Subject {
     pub(super) broker_links: bool,
     /// Whether to leave room for a cut link of a client.
     pub(super) client_links: bool,
+    /// Whether a link to a controller is cut at some time.
+    pub(super) controller_links: bool,
     /// Whether a client can use a running broker that is not the leader: a follower in its rack, or a former leader.
     pub(super) has_strayed_client: bool,
     /// Node ids, racks and process roles.
@@ -154,7 +156,9 @@ impl Subject {
         self.has_strayed_client |= matches!(a.max(b), Node::Controller | Node::Voter(_));
         match a.max(b) {
             Node::Broker(_) => self.broker_links = true,
-            Node::Controller | Node::Voter(_) => self.controller = true,
+            Node::Controller | Node::Voter(_) => {
+                (self.controller, self.controller_links) = (true, true)
+            }
             Node::Producer => self.producer = true,
             Node::Consumer => self.consumer = true,
             Node::Member(id) => {

@@ -59,11 +59,6 @@ impl Line {
         Box4 { x, y: y - LINE / 2, w: self.width(), h: LINE }
     }
 
-    /// The same text in a font that is not wider.
-    pub(super) fn font(self, font: Style) -> Line {
-        Line { font, ..self }
-    }
-
     pub(super) fn tone(self, tone: Style) -> Line {
         Line { tone, ..self }
     }

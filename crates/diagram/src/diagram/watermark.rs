@@ -4,12 +4,12 @@ use highwater_engine::Node;
 use highwater_messages::{figure, picture};
 use highwater_protocol::BrokerId;
 
-use super::Diagram;
 use super::canvas::{Canvas, class, label_mark, rect, when};
 use super::columns::{Column, HwLabel};
 use super::records::twin;
 use super::target::{PictureTerm, TARGET, TargetKind};
 use super::text::{LINE, Line};
+use super::{Diagram, arrows};
 use crate::draw::{Shape, Style, key};
 use crate::layout::Box4;
 use crate::mark::Mark;
@@ -98,9 +98,18 @@ fn of_partition(canvas: &mut Canvas<'_>, column: &Column) -> Option<Shape> {
     };
     let is_log_end = offset == diagram.scene.log_end(column.partition);
     let x = if is_log_end { column.window.after(offset) } else { column.window.edge(offset) };
-    let line = pieces(canvas, column, offset)
-        .into_iter()
-        .map(|(top, bottom)| Shape::line(class([Style::Watermark, state]), (0, top), (0, bottom)));
+    // A stub of the line above and below a note in a log would still seem to cut that note.
+    let with_log = |label: Box4| {
+        let mut logs = frame.nodes.iter().map(|(_, card)| column.log.down(card.y));
+        let log = logs.find(|log| (log.y..log.bottom()).contains(&label.centre().1));
+        log.map_or(label, |log| Box4 { y: log.y - LINE / 2, h: log.h + LINE, ..label })
+    };
+    // The line slides, so its path is relative to its place.
+    let labels = canvas.labels().into_iter().map(with_log);
+    let labels = Vec::from_iter(labels.map(|it| Box4 { x: it.x - x, ..it }));
+    let line = pieces(canvas, column).into_iter().map(|(top, bottom)| {
+        Shape::path(class([Style::Watermark, state]), arrows::vertical(0, top, bottom, &labels))
+    });
     let mut shapes = vec![Shape::group(HW_LINE, class([Style::Slide]), (x, 0), line.collect())];
     if let Some(row) = frame.watermark {
         let across = if diagram.has_several_partitions() { column.area } else { row };
@@ -111,8 +120,8 @@ fn of_partition(canvas: &mut Canvas<'_>, column: &Column) -> Option<Shape> {
     Some(Shape::group(column.partition.into(), class([]), (0, 0), shapes))
 }
 
-/// The top and bottom of each piece of the line through the cards. It has a gap wherever text can be in its way.
-fn pieces(canvas: &Canvas<'_>, column: &Column, offset: u32) -> Vec<(i32, i32)> {
+/// The top and bottom of each piece of the line through the cards. It has a gap for a progress bar and for a request's line.
+fn pieces(canvas: &Canvas<'_>, column: &Column) -> Vec<(i32, i32)> {
     let (diagram, frame) = (canvas.diagram, canvas.frame);
     let pieces = diagram.scene.brokers.iter().filter_map(|broker| {
         let card = frame.node(Node::Broker(BrokerId(broker.id)))?;
@@ -125,13 +134,10 @@ fn pieces(canvas: &Canvas<'_>, column: &Column, offset: u32) -> Vec<(i32, i32)> 
                 card.bottom() + frame.gap
             },
         );
-        let middle = card.y + column.log.centre().1;
-        let has_bar = lane.is_some_and(|lane| diagram.has_bar(lane));
-        let gap = if has_bar { column.log.h } else { LINE };
-        Some(if !has_bar && lane.is_some_and(|lane| lane.leo >= offset) {
-            vec![(top, bottom)]
-        } else {
-            vec![(top, middle - gap / 2), (middle + gap / 2, bottom)]
+        let log = column.log.down(card.y);
+        Some(match lane.is_some_and(|lane| diagram.has_bar(lane)) {
+            true => vec![(top, log.y), (log.bottom(), bottom)],
+            false => vec![(top, bottom)],
         })
     });
     let mut pieces: Vec<_> = pieces.flatten().collect();

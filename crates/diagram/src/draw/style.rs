@@ -86,7 +86,6 @@ styles! {
     Producer = "producer";
     Refusal = "refusal";
     Refused = "refused";
-    Ring = "ring";
     Role = "role";
     Scar = "scar";
     Small = "s";
@@ -149,6 +148,10 @@ styles! {
     Gauge = "d-gauge";
     Aborted = "d-aborted";
     Marker = "d-marker";
+    Application = "d-application";
+    Cluster = "d-cluster";
+    Icon = "d-icon";
+    Ring = "d-ring";
 }
 
 impl Style {

@@ -45,6 +45,8 @@ pub enum News {
 /// A shape and the way that it goes.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Flight {
+    /// The arrow along which it goes.
+    pub arrow: Shape,
     /// The shape, where it begins.
     pub shape: Shape,
     /// To the right, and down.

@@ -83,7 +83,7 @@ fn bottom(panes: &[Pane<'_>; 2]) -> i32 {
         .fold(0, i32::max)
 }
 
-/// The height that a stacked picture needs at the end of a scene. Two can exceed their room, which then scrolls.
+/// The height that a stacked picture needs at the end of a scene. Two can exceed their room, which then grows.
 fn least_height(take: &Take, scene: usize, size: PictureSize) -> i32 {
     let snapshot = take.snapshot(scene, usize::MAX);
     let pane = Pane {
@@ -203,10 +203,12 @@ impl ComparedTakes {
                 continue;
             };
             for mut flight in pane.diagram(other, lang).flights(&step.travels) {
-                if let Shape::Group(group) = &mut flight.shape {
-                    group.at = (group.at.0 + pane.at.0, group.at.1 + pane.at.1 + HEADING);
-                    flights.push(flight);
+                for shape in [&mut flight.arrow, &mut flight.shape] {
+                    if let Shape::Group(group) = shape {
+                        group.at = (group.at.0 + pane.at.0, group.at.1 + pane.at.1 + HEADING);
+                    }
                 }
+                flights.push(flight);
             }
         }
         flights

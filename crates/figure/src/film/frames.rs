@@ -92,7 +92,9 @@ fn overlay(film: &FilmWriter<'_>, flights: &[Flight], number: i32, height: i32) 
         distance * number.pow(2) * (3 * FLIGHT_FRAMES - 2 * number) / FLIGHT_FRAMES.pow(3)
     };
     let mut out = root(film.geometry.picture.width, height);
-    for Flight { shape, by } in flights {
+    let arrows = String::from_iter(flights.iter().map(|flight| film.element(&flight.arrow)));
+    let _ = write!(out, r#"<g transform="translate(0 {})">{arrows}</g>"#, film.geometry.picture_y);
+    for Flight { shape, by, .. } in flights {
         let (x, y) = (eased(by.0), film.geometry.picture_y + eased(by.1));
         let _ = write!(out, r#"<g transform="translate({x} {y})">{}</g>"#, film.element(shape));
     }

@@ -4,6 +4,7 @@ use highwater_engine::{Cluster, Command, Fact, Stop};
 use highwater_protocol::BrokerId;
 use highwater_protocol::lag::Millis;
 use highwater_scenario::{Action, Timeline};
+use highwater_storyboard::faults::user_actions;
 
 /// The leader's replication is delayed from so long before the append, so that no fetch is left waiting there.
 const LEAD_MS: Millis = 560;
@@ -36,4 +37,10 @@ pub(crate) fn crash_in_next_write(
         Action::Command(Command::Slow(leader, 0)),
     ];
     append.map(|append| Action::Wait(append.at - earliest)).into_iter().chain(crash).collect()
+}
+
+/// Whether the commands of a run's user are those of one such crash.
+pub(crate) fn is_only_crash_in_write(run: &Timeline) -> bool {
+    let commands = Vec::from_iter(user_actions(run).filter_map(|it| it.action.command()));
+    matches!(commands[..], [Command::Slow(..), Command::Stop(_, Stop::Crash), Command::Slow(_, 0)])
 }

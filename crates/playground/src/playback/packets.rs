@@ -3,12 +3,12 @@
 use std::cmp::Reverse;
 
 use highwater_diagram::diagram::{Drawing, PacketLook};
-use highwater_diagram::draw::Shape;
+use highwater_diagram::draw::{Group, Shape, Style};
 use highwater_diagram::sketch::travel::News;
 use highwater_engine::network::{InFlight, Message};
 use highwater_engine::{Cluster, Event, Fact, Node, PartitionId};
 use highwater_messages::picture::{self, Term};
-use highwater_messages::{Lang, record_label};
+use highwater_messages::{Lang, marks, record_label};
 use highwater_protocol::RecordId;
 use highwater_protocol::lag::Millis;
 use highwater_protocol::sorting::SharedSort;
@@ -67,36 +67,37 @@ pub fn packets(run: &Timeline, position: usize, micros: u64) -> Vec<Packet> {
     fetched.chain(produced).filter(|packet| packet.from != packet.to).collect()
 }
 
-/// The same as shapes in a drawing, each with the name of its record.
+/// The same as shapes in a drawing: a group of the arrows, and a group of what travels along them.
 #[must_use]
 pub fn packet_shapes(
     run: &Timeline,
     position: usize,
     micros: u64,
     drawing: &Drawing,
-) -> Vec<Shape> {
-    let shape = |packet: &Packet| {
+) -> [Shape; 2] {
+    let shapes = |packet: &Packet| {
         let (RecordId(record), _) = packet.records;
-        let route = drawing.route_of(
-            Some(record),
-            (packet.from, packet.to),
-            packet.partition.0,
-            packet.offset,
-        )?;
+        let nodes = (packet.from, packet.to);
+        let transfer = drawing.transfer(Some(record), nodes, packet.partition.0, packet.offset)?;
         let news = if packet.kind == PacketKind::Ack { News::Good } else { News::Bad };
         let look = packet.epoch.map_or(PacketLook::Response(news), PacketLook::Records);
-        drawing.message(
-            packet.id,
-            &packet.text(run.last(), drawing.lang()),
-            look,
-            route,
-            packet.progress,
-        )
+        let text = packet.text(run.last(), drawing.lang());
+        let message = drawing.message(packet.id, &text, look, transfer.route, packet.progress)?;
+        let name = match nodes {
+            (Node::Producer, _) => Some(marks::write(drawing.lang())),
+            (_, Node::Broker(_)) => Some(marks::fetch(drawing.lang())),
+            _ => None,
+        };
+        Some((drawing.arrow(packet.id, transfer, name.as_deref()), message))
     };
     // Where packets overlap, the oldest record is on top, since a retry is about that one.
     let mut packets = packets(run, position, micros);
     packets.sort_shared_by_key(|packet| Reverse(packet.records));
-    packets.iter().filter_map(shape).collect()
+    let (arrows, messages) = packets.iter().filter_map(shapes).unzip();
+    let group = |key, shapes| {
+        Shape::Group(Group { key, class: [Style::None; 3], at: (0, 0), mark: None, shapes })
+    };
+    [group(0, arrows), group(1, messages)]
 }
 
 impl Packet {

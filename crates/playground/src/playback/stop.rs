@@ -1,6 +1,7 @@
 //! How playback gets to a moment, and how long it holds there. A moment's sentences are shown during both, except
 //! those of a reaction.
 
+use highwater_engine::timeouts::RunningTimeout;
 use highwater_messages::capacity::LONG_MS;
 use highwater_protocol::lag::Millis;
 use highwater_scenario::Timeline;
@@ -13,6 +14,8 @@ use super::pace::{HOP_MS, Segment};
 const SLOW_HOPS: u64 = 4;
 /// The most page time for a wait between two moments, in ms.
 const WAIT_MS: u64 = 900;
+/// The same while the controller counts a session timeout, which has a sentence of its own.
+const SESSION_WAIT_MS: u64 = 4_800;
 /// The same for a copy that takes hours, whose progress has to be read.
 const LONG_WAIT_MS: u64 = 6_000;
 
@@ -28,10 +31,18 @@ pub struct Stop {
     /// The time at which slow motion begins.
     slow_from: Millis,
     is_reaction: bool,
+    /// The session that runs out on the way.
+    pub(crate) session: Option<RunningTimeout>,
 }
 
 impl Stop {
-    pub(crate) fn new(run: &Timeline, from: Millis, moment: &Moment, reading: u64) -> Stop {
+    pub(crate) fn new(
+        run: &Timeline,
+        from: Millis,
+        moment: &Moment,
+        reading: u64,
+        session: Option<RunningTimeout>,
+    ) -> Stop {
         let slow = if moment.shows_messages() { SLOW_HOPS * hop(run) } else { 0 };
         let from = from.min(moment.at);
         Stop {
@@ -39,6 +50,7 @@ impl Stop {
             at: moment.at,
             reading,
             from,
+            session,
             is_reaction: moment.is_reaction(),
             slow_from: moment.at.saturating_sub(slow).max(from),
         }
@@ -57,7 +69,8 @@ impl Stop {
     /// The next part of the way: fast-forward, or else slow motion.
     pub(super) fn segment(&self, run: &Timeline, position: usize, clock: Playback) -> Segment {
         let wait = self.slow_from - self.from;
-        let fast_ms = if wait < LONG_MS { wait.min(WAIT_MS) } else { LONG_WAIT_MS };
+        let most = if self.session.is_some() { SESSION_WAIT_MS } else { WAIT_MS };
+        let fast_ms = if wait < LONG_MS { wait.min(most) } else { LONG_WAIT_MS };
         if clock.now() < self.slow_from {
             let end = run.position_at(self.slow_from).min(self.position - 1).max(position);
             return Segment {

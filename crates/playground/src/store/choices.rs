@@ -8,7 +8,7 @@ use highwater_protocol::node_ids::NodeIds;
 use highwater_protocol::produce::Acks;
 use highwater_scenario::model::Scenario;
 use highwater_scenario::{BranchId, Settings, Setup, Timeline, UserAction, failures};
-use highwater_storyboard::runs::Before;
+use highwater_storyboard::runs::{Before, Drawn};
 
 /// Where the scenario comes from.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -51,7 +51,7 @@ pub struct Choices {
     pub cluster: Option<Rc<Scenario>>,
     /// Whether the text is a finding of the explorer, whose script cuts links only to hold fetches back.
     pub is_finding: bool,
-    /// Whether the text was written from the user's actions, and the user has not asked for its result.
+    /// Whether the user is breaking the cluster or letting it run on, and has not asked for the result.
     pub is_made_by_hand: bool,
     /// The user's settings, while a finding is played under the generation that stands for their release.
     pub searched_from: Option<Settings>,
@@ -144,8 +144,8 @@ impl Choices {
     pub(super) fn has_same_scripted_runs(&self, other: &Choices) -> bool {
         Rc::ptr_eq(&self.scenario, &other.scenario)
             && self.run_settings() == other.run_settings()
-            && (&self.before, self.site, self.is_finding)
-                == (&other.before, other.site, other.is_finding)
+            && (&self.before, self.site, self.is_finding, self.is_made_by_hand)
+                == (&other.before, other.site, other.is_finding, other.is_made_by_hand)
             && self.cluster.as_ref().map(Rc::as_ptr) == other.cluster.as_ref().map(Rc::as_ptr)
     }
 
@@ -178,7 +178,7 @@ impl Choices {
 
     /// Without a second run, a sentence compares the run with the usual settings.
     pub(super) fn or_beside_usual(self) -> Choices {
-        let usual = Before { setup: self.setup().with(self.usual_settings()), is_drawn: false };
+        let usual = Before { setup: self.setup().with(self.usual_settings()), drawn: Drawn::Never };
         Choices { before: Some(self.before.clone().unwrap_or(usual)), ..self }
     }
 }

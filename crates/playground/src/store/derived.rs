@@ -92,7 +92,7 @@ impl Derived {
         // A user who is acting is not interrupted by a result, and neither is a healthy cluster.
         let is_acting = choices.is_made_by_hand || !runs.now().follows_script();
         let needs_result = match failure {
-            Some(name) => name != HEALTHY,
+            Some(name) => name != HEALTHY && !choices.is_made_by_hand,
             None => has_failed_over || !is_acting,
         };
         runs.update(choices.before_to_play(), choices.site, needs_result);

@@ -6,6 +6,7 @@ use highwater_assessment::assessment::Assessment;
 use highwater_scenario::Settings;
 use highwater_scenario::model::Scenario;
 use highwater_scenario::settings::Setting;
+use highwater_storyboard::runs::Drawn;
 use highwater_trials::comparison::FailureScenario;
 use highwater_trials::grid::settings_to_play;
 
@@ -83,7 +84,7 @@ impl Store {
             return self.open_failure(&EXAMPLE.into(), settings, None);
         }
         self.last_set = None;
-        self.rerun(settings, Setting::Acks);
+        self.rerun(settings, Setting::Acks, Drawn::Always);
         self.last_set = None;
         self.play_from_first_fault();
     }

@@ -25,13 +25,17 @@ impl Store {
             .term
             .take_if(|_| !is_tick && !matches!(intent, Intent::Resize(..) | Intent::Visible(_)))
             .is_some();
+        let names_result = matches!(
+            intent,
+            Intent::TableFailure(_) | Intent::ReferenceFailure(_) | Intent::WatchBoth(_)
+        );
         match intent {
             Intent::CloseMenu if had_term => {}
             Intent::CloseMenu if self.menu.is_none() && self.inquiry.question.is_none() => {
                 self.shows_cause = false
             }
             // Fetching is not the store's work: what is asked for here comes back as `Brought`.
-            Intent::OpenLibrary(_) | Intent::Address(_) | Intent::VisitLibrary => {}
+            Intent::OpenLibrary(_) | Intent::Address(_) | Intent::VisitLibrary(_) => {}
             Intent::NotFetched => self.notice = Some(Notice::NotFetched),
             Intent::Brought(..) | Intent::OpenFreePlay => self.open(intent),
             Intent::Set(setting, value) => self.keeping_menu(|store| store.set(setting, value)),
@@ -66,7 +70,13 @@ impl Store {
             Intent::Speed(speed) => self.speed = speed,
             Intent::SelectCluster(site) => self.select_cluster(site),
             Intent::ActOnPair(command) => self.act_on_pair(command),
-            Intent::Act(act) => self.act(act),
+            Intent::Act(act) => {
+                self.has_tools = true;
+                self.act(act);
+            }
+            Intent::CrashLeader => self.crash_leader(),
+            Intent::RunOn => self.run_on(),
+            Intent::ToggleTools => self.has_tools = !self.has_tools,
             Intent::Branch(branch) => {
                 self.runs.now.select(branch);
                 self.derive();
@@ -134,6 +144,9 @@ impl Store {
             Intent::Search(intent) => self.apply_to_search(intent),
             Intent::SearchFor(what) => self.search_for(&what),
             Intent::Share => self.is_playing = false,
+        }
+        if names_result {
+            self.skip_to_known_result();
         }
         if !is_tick || run != self.run {
             self.update_stress();

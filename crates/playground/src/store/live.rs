@@ -22,7 +22,7 @@ impl Store {
         self.clock.waiting_for(self.runs.milestones())
     }
 
-    /// Begins a run that was just opened. A live one plays by itself, unless it opens at a position.
+    /// Begins a run that was just opened. It plays by itself, unless it opens at a position or has no moments.
     pub(super) fn start_at(&mut self, position: usize) {
         let is_own_cluster = self.choices.scenario.is_own_cluster() && self.runs.now.is_live();
         if position == 0
@@ -33,6 +33,15 @@ impl Store {
             && self.result().is_some_and(|result| result.now.position == position)
         {
             self.go_to_result();
+        } else if position == 0
+            && let Some(index) = self.opening_moment()
+        {
+            self.go_to_moment(index);
+            self.has_skipped_start = index > 0;
+            if self.motion == Motion::Full && !self.is_held() {
+                self.play_after_reading();
+            }
+            return;
         } else {
             self.go_to(position);
         }

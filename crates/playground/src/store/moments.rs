@@ -1,10 +1,13 @@
 //! The moment that is shown, going from one to another, and Why?.
 
+use highwater_assessment::narration::split_first_sentence;
 use highwater_assessment::why_event;
 use highwater_diagram::sequence::{Entry, Sequence};
 use highwater_engine::broker::Broker;
 use highwater_messages::{Locale, moments, result as words};
 use highwater_scenario::Direction;
+use highwater_storyboard::label::short_duration;
+use highwater_storyboard::moments::script::first_with_records;
 use highwater_storyboard::moments::{Moment, MomentKind, Moments};
 
 use super::{Store, Which};
@@ -48,7 +51,7 @@ impl Store {
         let moment = self.moment()?;
         // Until its picture is reached, that would contradict who is said to lead.
         if self.is_playing && moment.is_reaction() && self.clock.now() < moment.at {
-            let mut sentences = [String::new(), moments::awaited(self.lang)];
+            let mut sentences = [String::new(), self.wait_sentence()];
             sentences.rotate_left(moment.before.is_some().into());
             return Some(sentences);
         }
@@ -59,6 +62,36 @@ impl Store {
             true => format!("{}: {sentence}", self.runs.now.last().config().partition_name(id)),
             false => sentence,
         }))
+    }
+
+    /// What the cluster waits for on its way to a reaction of the controller.
+    fn wait_sentence(&self) -> String {
+        let stop = self.moment_index().and_then(|index| self.stops().get(index));
+        let Some(session) = stop.and_then(|stop| stop.session) else {
+            return moments::awaited(self.lang);
+        };
+        let (cluster, time) = (self.runs.now.last(), short_duration(self.lang, session.limit));
+        let broker = Locale::of(self.lang, cluster).heading(session.node).to_ascii_lowercase();
+        match cluster.kafka().uses_zookeeper() {
+            true => moments::awaits_zookeeper(self.lang, broker, time),
+            false => moments::awaits_heartbeat(self.lang, broker, time),
+        }
+    }
+
+    /// The moment on which a scenario opens.
+    pub(super) fn opening_moment(&self) -> Option<usize> {
+        let steps = self.moments().filter(|_| self.before_run().is_none())?.before_result();
+        let positions = steps.iter().map(|moment| moment.now.position);
+        (!steps.is_empty()).then(|| first_with_records(&self.runs.now, positions))
+    }
+
+    /// The first sentence of a scenario, beside the later moment on which it has opened.
+    #[must_use]
+    pub fn skipped_start(&self) -> Option<String> {
+        let is_shown = self.has_skipped_start && self.moment_index() == self.opening_moment();
+        let first = self.moments().filter(|_| is_shown)?.list.first()?;
+        let [_, caption] = self.runs.sentences(first, self.lang);
+        Some(moments::at_start(self.lang, split_first_sentence(&caption).0))
     }
 
     /// The moment for a screen reader: the result if playback holds there, and the sentence of each run.
@@ -128,11 +161,14 @@ impl Store {
             0 => self.go_to(0),
             time => self.go_to_time(time),
         }
+        self.play_after_reading();
+    }
+
+    /// Plays on, once the sentences of a moment at the present position have been read.
+    pub(super) fn play_after_reading(&mut self) {
         self.play();
-        if let Some(first) =
-            self.stops().first().copied().filter(|stop| stop.position == self.position)
-        {
-            self.clock.hold(&first);
+        if let Some(stop) = self.stops().iter().copied().find(|it| it.position == self.position) {
+            self.clock.hold(&stop);
         }
     }
 

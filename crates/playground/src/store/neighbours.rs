@@ -92,7 +92,8 @@ impl Store {
         // After an action, each move writes the history as a new scenario. A pair's sliders depend on its shown cluster.
         let is_repeatable =
             self.derived.is_script_only && run.pair().is_none() && !self.choices.is_finding;
-        if !is_repeatable || !Visits::can_keep_two(run.work()) {
+        // The healthy cluster never stands still, and its runs are short.
+        if !is_repeatable || self.is_healthy() || !Visits::can_keep_two(run.work()) {
             return None;
         }
         let at = pair::slider_position(run);
@@ -115,7 +116,8 @@ impl Store {
                 ..self.choices.without_actions()
             };
             if self.last_set != Some(setting) && self.before_run().is_none() {
-                choices.before = Some(Before::drawn(self.choices.setup()));
+                choices.before =
+                    Some(Before { setup: self.choices.setup(), drawn: self.drawn_after_move() });
             }
             self.visits.lacks(&choices).then_some(choices)
         })

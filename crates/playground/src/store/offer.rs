@@ -5,6 +5,7 @@ use highwater_scenario::link::Link;
 use highwater_trials::comparison::{FailureScenario, baseline};
 
 use super::Store;
+use crate::actions::is_only_crash_in_write;
 use crate::contrast::Contrast;
 use crate::recommendation::Prevention;
 use crate::steps::Step;
@@ -19,7 +20,9 @@ pub enum Offer<'a> {
     Prevention,
     /// The run under these settings, with their name: that change, or the other side of the scenario's contrast.
     Settings(Box<Settings>, String),
-    /// The running cluster.
+    /// The same cluster, running on.
+    RunOn,
+    /// A healthy cluster.
     BreakIt,
     /// The same failover with `sync.group.offsets.enabled`.
     SyncedOffsets,
@@ -29,6 +32,13 @@ impl Store {
     /// The next step after the result.
     #[must_use]
     pub fn offer(&self) -> Offer<'_> {
+        match self.next_subject() {
+            Offer::BreakIt if self.can_run_on() => Offer::RunOn,
+            offer => offer,
+        }
+    }
+
+    fn next_subject(&self) -> Offer<'_> {
         let shown = self.shown_step();
         if self.wants_advice {
             Offer::BreakIt
@@ -45,7 +55,7 @@ impl Store {
                 Prevention::Reduced(settings) => self.offer_settings(settings),
                 Prevention::None(_) => Offer::BreakIt,
             }
-        } else if self.can_ask_for_prevention() {
+        } else if self.can_ask_for_prevention() && !self.runs.has_no_effect() {
             Offer::Prevention
         } else if let Some(other_side) = self.other_side() {
             other_side
@@ -60,7 +70,7 @@ impl Store {
             && let Some(clearer) = self.clearer_failure()
         {
             Offer::Failure(clearer)
-        } else if self.derived.failure.is_none() {
+        } else if self.failure_of_steps().is_none() {
             Offer::BreakIt
         } else {
             // A link can have the settings of a step without its second run.
@@ -88,9 +98,20 @@ impl Store {
         Contrast::of(&self.runs.now, &self.choices.settings)
     }
 
+    /// Whether the user has done nothing but press "Crash the leader" once.
+    fn is_first_crash(&self) -> bool {
+        self.shows_own_cluster() && is_only_crash_in_write(&self.runs.now)
+    }
+
+    /// The failure that the steps take the run for.
+    #[must_use]
+    pub fn failure_of_steps(&self) -> Option<&'static str> {
+        self.derived.failure.or_else(|| self.is_first_crash().then_some(Step::LeaderAcks.failure()))
+    }
+
     fn first_step(&self) -> Step {
-        let step = Step::first(self.derived.failure, self.last_set);
-        if step.is_answered_by(self.derived.failure, &self.dial_settings()) {
+        let step = Step::first(self.failure_of_steps(), self.last_set);
+        if step.is_answered_by(self.failure_of_steps(), &self.dial_settings()) {
             step.next()
         } else {
             step

@@ -150,6 +150,7 @@ impl Store {
     fn leave_run(&mut self) {
         self.undo_stack.push(self.snapshot());
         self.replaced = Some(self.link());
+        self.has_tools = true;
     }
 
     fn start(&mut self, opened: Opened, link: &Link) {

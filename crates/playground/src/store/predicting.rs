@@ -1,4 +1,4 @@
-//! What the script asks the reader, what was answered, and how often that was right.
+//! What a script or a step asks the reader, what was answered, and how often that was right.
 //!
 //! The answer itself is the timeline's; here it is only compared with the reader's.
 
@@ -20,6 +20,8 @@ enum Guess {
 pub struct Guesses {
     /// By the place of the question in the script.
     given: Vec<Option<Guess>>,
+    /// The answer to whether a step loses records.
+    of_step: Option<Guess>,
     /// Where the slider stands, if it was moved.
     pub slider: Option<u32>,
     /// How many were right, of all runs on this page.
@@ -57,7 +59,7 @@ impl Guesses {
     /// Forgets the answers, for another run of the script. The score stays.
     pub(super) fn forget(&mut self) {
         self.given.clear();
-        self.slider = None;
+        (self.of_step, self.slider) = (None, None);
     }
 }
 
@@ -98,8 +100,41 @@ impl Store {
         })
     }
 
+    /// How things stand with the question whether the step that is shown loses records.
+    #[must_use]
+    pub fn step_guess(&self) -> Option<Standing> {
+        self.shown_step().and(self.before_run())?;
+        match self.guesses.of_step {
+            None => (!self.is_held()).then_some(Standing::Open),
+            Some(Guess::Given(guess)) => Some(Standing::Waiting(guess)),
+            Some(Guess::Counted(guess)) if self.is_held() => {
+                Some(if guess == self.step_answer() { Standing::Right } else { Standing::Wrong })
+            }
+            Some(Guess::Counted(_) | Guess::Skipped) => None,
+        }
+    }
+
+    fn step_answer(&self) -> PredictedValue {
+        PredictedValue::Lost(self.derived.assessment.outcome.lost > 0)
+    }
+
+    /// Closes the question of a step, whose result is now shown.
+    pub(super) fn count_step_guess(&mut self) {
+        self.guesses.of_step = Some(match self.guesses.of_step {
+            Some(Guess::Given(guess)) => {
+                self.guesses.all += 1;
+                self.guesses.right += u32::from(guess == self.step_answer());
+                Guess::Counted(guess)
+            }
+            other => other.unwrap_or(Guess::Skipped),
+        });
+    }
+
     pub(super) fn guess(&mut self, outcome: PredictedValue) {
-        if let Some((index, _, Standing::Open)) = self.asked() {
+        if matches!(self.step_guess(), Some(Standing::Open | Standing::Waiting(_))) {
+            self.guesses.of_step = Some(Guess::Given(outcome));
+            self.is_playing = true;
+        } else if let Some((index, _, Standing::Open)) = self.asked() {
             self.guesses.put(index, Guess::Given(outcome));
             if !matches!(self.asked(), Some((_, _, Standing::Open))) {
                 self.play();

@@ -44,13 +44,10 @@ impl Store {
             && !self.options.embed
     }
 
-    /// The lines of the result, while playback holds there. The gain and the cost of two runs are shown throughout.
+    /// The lines of the result, while playback holds there.
     #[must_use]
     pub fn result_lines(&self) -> Option<[ResultLine; 2]> {
-        let (result, lang) = (
-            self.result().filter(|result| self.is_held() || result.before().is_some())?,
-            self.lang,
-        );
+        let (result, lang) = (self.result().filter(|_| self.is_held())?, self.lang);
         if let Some(prevention) = self.prevention() {
             return Some(prevention.lines(
                 &self.runs.now,
@@ -169,7 +166,8 @@ impl Store {
     pub(super) fn go_to_result(&mut self) {
         if let Some(result) = self.result() {
             self.go_to(result.now.position);
-            self.is_at_result = true;
+            (self.is_at_result, self.has_tools) = (true, true);
+            self.count_step_guess();
         }
     }
 
@@ -194,10 +192,17 @@ impl Store {
         if self.result().is_some() && self.opened.take_if(|it| *it != Partitions::All).is_some() {
             self.update_least_height();
         }
+        // Without motion, a result that the user has reached stays, and shows the change.
+        let stays = self.runs.has_no_effect() || self.motion == Motion::Reduced && self.is_held();
+        if self.result().is_some() && !stays {
+            self.replay_moments();
+        }
+    }
+
+    /// Without motion, a cell of a table opens on the result that it has named.
+    pub(super) fn skip_to_known_result(&mut self) {
         if self.motion == Motion::Reduced {
             self.go_to_result();
-        } else if self.result().is_some() {
-            self.replay_moments();
         }
     }
 }

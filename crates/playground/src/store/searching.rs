@@ -16,6 +16,7 @@ use highwater_scenario::Settings;
 use highwater_scenario::failures::HEALTHY;
 use highwater_scenario::renumber::first_partition_ids;
 use highwater_scenario::settings::Setting;
+use highwater_storyboard::runs::Drawn;
 
 use super::Store;
 use crate::intent::{Panel, SearchIntent};
@@ -95,7 +96,7 @@ impl Store {
         let overrides = overrides
             .with_brokers(overrides.replication_factor().map(|factor| factor.max(brokers)));
         if overrides.generation().is_some() {
-            self.rerun(overrides, Setting::Generation);
+            self.rerun(overrides, Setting::Generation, Drawn::Always);
         }
         let under = Under::Measure(measure);
         let faults = MapBounds::DEFAULT.faults;

@@ -7,7 +7,7 @@ use highwater_protocol::KafkaVersion;
 use highwater_scenario::own_cluster::ClusterChange;
 use highwater_scenario::settings::{Kind, Setting};
 use highwater_scenario::{ScriptEnd, Settings, Setup, Timeline};
-use highwater_storyboard::runs::Before;
+use highwater_storyboard::runs::{Before, Drawn};
 
 use super::{Choices, Notice, Source, Store};
 
@@ -90,7 +90,7 @@ impl Store {
         let scenario = history.unwrap_or(&self.choices.scenario);
         let overrides = with(self.choices.settings, setting, value).without_defaults(scenario);
         if overrides != self.choices.settings {
-            self.rerun(overrides, setting);
+            self.rerun(overrides, setting, self.drawn_after_move());
         }
         if !is_slider(setting) && self.run != run {
             self.show_change();
@@ -108,7 +108,7 @@ impl Store {
             overrides
         };
         if overrides != self.choices.settings {
-            self.rerun(overrides, Setting::Kafka);
+            self.rerun(overrides, Setting::Kafka, self.drawn_after_move());
         }
         self.show_change();
     }
@@ -119,7 +119,7 @@ impl Store {
         let is_changed = |setting: &Setting| settings.get(*setting) != present.get(*setting);
         if let Some(setting) = Setting::ALL.iter().copied().find(is_changed) {
             self.last_set = None;
-            self.rerun(settings, setting);
+            self.rerun(settings, setting, Drawn::Always);
             self.show_change();
         }
     }
@@ -127,7 +127,7 @@ impl Store {
     pub(super) fn reset_settings(&mut self) {
         let usual = self.choices.usual_settings();
         if self.choices.settings != usual {
-            self.rerun(usual, Setting::Generation);
+            self.rerun(usual, Setting::Generation, Drawn::Always);
         }
         self.forget_before();
     }
@@ -157,8 +157,13 @@ impl Store {
         true
     }
 
+    /// Whether a control's move gets two pictures. Whoever has pinned a setup has asked for them.
+    pub(super) fn drawn_after_move(&self) -> Drawn {
+        if self.is_pinned() { Drawn::Always } else { Drawn::IfDifferent }
+    }
+
     /// Plays the script again from where the story was; a film goes on.
-    pub(super) fn rerun(&mut self, overrides: Settings, setting: Setting) {
+    pub(super) fn rerun(&mut self, overrides: Settings, setting: Setting, drawn: Drawn) {
         let (was_held, has_before) = (self.is_held(), self.lasting_before().is_some());
         let snapshot = self.snapshot();
         let scripted = self.with_actions_in_script();
@@ -180,7 +185,7 @@ impl Store {
         // While one slider is dragged, the run before the drag is what the reader compares with.
         if is_new_change && !has_before {
             choices.before =
-                Some(Before::drawn(Setup::new(&choices.scenario, self.choices.settings)));
+                Some(Before { setup: Setup::new(&choices.scenario, self.choices.settings), drawn });
         }
         let Some(visit) = self.visit(choices) else { return };
         if self.refuses(visit.runs.now()) {

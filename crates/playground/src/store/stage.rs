@@ -50,6 +50,12 @@ impl Store {
         !(self.options.details || self.options.detailed || self.options.embed)
     }
 
+    /// Whether the page shows the release, the menus and the tools.
+    #[must_use]
+    pub fn has_tools(&self) -> bool {
+        self.has_tools || self.has_drawer()
+    }
+
     /// Whether the tables and panels are open.
     #[must_use]
     pub fn has_drawer(&self) -> bool {
@@ -63,8 +69,7 @@ impl Store {
             && (self.runs.now.last().partitions().count() == 1
                 || self.runs.now.pair().is_some()
                 || self.has_placement());
-        self.before_run().is_some()
-            || self.is_calm() && (self.result().is_some() || self.is_narrow() && is_small_run)
+        self.before_run().is_some() || self.is_calm() && (self.result().is_some() || is_small_run)
     }
 
     /// Whether the picture is as narrow as on a phone.
@@ -289,7 +294,7 @@ impl Store {
         } else if self.has_opened_replicas {
             subject.focus.replicas = subject.focus.replicas.toggled();
         }
-        // The simple view has a box for the controller only if its link is cut, or if its choice is the point.
+        // The simple view names the controller if its choice is the point. Its link and its timeouts add it too.
         let has_controller =
             if self.is_calm() { subject.focus.elections } else { !self.options.embed };
         subject.controller |= has_controller && !self.stage().is_stacked();
@@ -297,8 +302,12 @@ impl Store {
     }
 
     fn diagram_of<'a>(&self, which: Which, scene: &'a SceneSnapshot, height: i32) -> Diagram<'a> {
-        let diagram = self.diagram_with(&self.subject(which), scene, height, self.stage());
-        if self.is_calm() { diagram.without_wires() } else { diagram }
+        let diagram = self.diagram_with(&self.subject(which), scene, height);
+        match (self.is_calm(), self.has_tools()) {
+            (false, _) => diagram,
+            (true, true) => diagram.without_wires(),
+            (true, false) => diagram.without_wires().without_menus(),
+        }
     }
 
     fn diagram_with<'a>(
@@ -306,10 +315,9 @@ impl Store {
         subject: &Subject,
         scene: &'a SceneSnapshot,
         height: i32,
-        stage: Stage,
     ) -> Diagram<'a> {
         if self.is_fitted() {
-            let diagram = stage.diagram(scene, subject, height, self.lang);
+            let diagram = self.stage().diagram(scene, subject, height, self.lang);
             // The simple view shows each replica's high watermark only where a truncation or a fetch depends on it.
             let has_details =
                 !self.is_calm() || self.runs.now.is_live() || subject.focus.requests.of_followers();
@@ -343,12 +351,16 @@ impl Store {
             let slider = if diagram.draw().has_folds() { OFFSET_SLIDER } else { 0 };
             return (diagram.preferred_height() + slider).min(DETAILED_HEIGHT_MAX);
         }
-        // Without a result, the user is about to press the brokers' buttons, which need rows of the full height.
-        let has_details = self.stage().has_details || self.result().is_none();
-        let (stage, subject) = (Stage { has_details, ..self.stage() }, self.subject(which));
+        let subject = self.subject(which);
         let height = |scene: SceneSnapshot, opened| {
-            self.diagram_with(&subject, &self.part_of(which, scene, opened), 0, stage)
-                .least_height()
+            let scene = self.part_of(which, scene, opened);
+            let diagram = self.diagram_with(&subject, &scene, 0);
+            // Without a result, the user is about to press the brokers' buttons.
+            if self.result().is_none() {
+                diagram.height_for_buttons()
+            } else {
+                diagram.least_height()
+            }
         };
         let scene = self.runs.last_scene(which);
         // The moments go from the map to one partition's logs and back, in one frame.

@@ -29,7 +29,8 @@ pub struct LoadingScreen {
     pub size: (i32, i32),
     /// How much of its film it has played.
     pub played_ms: u32,
-    /// The moment at which the user has paused the film.
+    pub is_paused: bool,
+    /// The moment at which the user has paused the film, if the leader has crashed in it.
     pub paused_at: Option<usize>,
     /// Whether the user has pressed the next step at the end of the film.
     pub wants_next: bool,

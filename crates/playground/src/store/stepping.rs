@@ -2,14 +2,17 @@
 
 use highwater_scenario::Direction;
 
+use super::running::FIRST_SCREEN_MS;
 use super::{LoadingScreen, Notice, Offer, Source, Store};
 use crate::intent::{Intent, StepMode};
-use crate::playback::Pace;
+use crate::playback::{Motion, Pace};
 
 /// How long time goes on when somebody wants more of a run that has come to rest, in ms.
 const GO_ON_MS: u64 = 1_000;
 /// A tab that was hidden reports a long time at once. Only this much of it is played, in ms.
 const TICK_MAX_MS: u32 = 200;
+/// The film of the loading screen shows the healthy cluster for so long, and then what follows a press on its main button.
+pub const FILM_CRASH_MS: u32 = 9_900;
 /// Speeds, in thousandths of the normal one.
 pub const SPEEDS: [u32; 7] = [125, 250, 500, 1_000, 2_000, 4_000, 16_000];
 /// The index of the normal speed.
@@ -34,7 +37,7 @@ impl Store {
     pub(super) fn go_to(&mut self, position: usize) {
         (self.is_playing, self.is_at_result) = (false, false);
         self.position = position.min(self.runs.now.len());
-        (self.menu, self.shows_cause) = (None, false);
+        (self.menu, self.shows_cause, self.has_skipped_start) = (None, false, false);
         self.count_guesses();
         self.sync_clock();
         self.judge_challenge();
@@ -45,19 +48,30 @@ impl Store {
         self.clock.skip_pause();
     }
 
-    /// Goes on from where the film of the loading screen is.
-    pub(super) fn continue_film(
-        &mut self,
-        LoadingScreen { played_ms, paused_at, wants_next, .. }: LoadingScreen,
-    ) {
-        for from in (0..played_ms).step_by(TICK_MAX_MS as usize) {
-            self.tick(played_ms - from);
+    /// Opens the first screen, and goes on from where the film of the loading screen is.
+    pub(super) fn start_first_screen(&mut self, screen: Option<LoadingScreen>) {
+        self.go_to_time(FIRST_SCREEN_MS);
+        self.is_playing = self.motion == Motion::Full;
+        let Some(LoadingScreen { played_ms, is_paused, paused_at, wants_next, .. }) = screen else {
+            return;
+        };
+        self.play_for(played_ms.min(FILM_CRASH_MS));
+        if let Some(after_crash) = played_ms.checked_sub(FILM_CRASH_MS) {
+            self.crash_leader();
+            self.play_for(after_crash);
         }
+        self.is_playing &= !is_paused;
         if let Some(moment) = paused_at {
             self.go_to_moment(moment);
         }
         if wants_next && let Offer::Step(step) = self.offer() {
             self.apply(Intent::TakeStep(step));
+        }
+    }
+
+    fn play_for(&mut self, ms: u32) {
+        for from in (0..ms).step_by(TICK_MAX_MS as usize) {
+            self.tick(ms - from);
         }
     }
 
@@ -74,7 +88,8 @@ impl Store {
             self.is_playing = false;
             return;
         }
-        if self.runs.now.is_live() && self.start_over_at_limit() {
+        if self.runs.now.is_live() && (self.rewind_healthy_cluster() || self.start_over_at_limit())
+        {
             return;
         }
         let pace = if has_moment_ahead {

@@ -67,7 +67,7 @@ fn the_ends_of_two_generations_differ_by_the_record() {
         Broker 0 HW | 1 | ≠ 2
         Broker 0 Log | m1 (epoch 5) | ≠ m1 (epoch 5), m2 (epoch 5)
 
-        Result with KIP-101. Gain: nothing is lost (before: 1 lost). Cost: none here; in both runs the topic can’t take writes twice, for 18 s in all.
+        Result with KIP-101. Gain: no record is lost (before: 1 lost). Cost: none here; in both runs the topic can’t take writes twice, for 18 s in all.
 
         HW-based · 18.01 s
           Harm: 1 acknowledged record is lost; the topic can’t take writes twice, for 18 s in all.

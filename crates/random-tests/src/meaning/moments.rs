@@ -3,8 +3,6 @@
 use highwater_engine::command::Stop;
 use highwater_engine::ledger::ProduceOutcome;
 use highwater_engine::{Fact, Node, PartitionId};
-use highwater_playground::playback::OPENING_MS;
-use highwater_playground::steps::is_first_run;
 use highwater_protocol::produce::Acks;
 use highwater_scenario::Timeline;
 use highwater_storyboard::moments::{BrokerFault, Moments, RunMoment, Statement};
@@ -20,7 +18,7 @@ pub(super) fn check(
     now: &Timeline,
     result: &RunResult,
 ) {
-    let moments = Moments::new(before, now, result, is_first_run(now).then_some(OPENING_MS));
+    let moments = Moments::new(before, now, result);
     let positions = Vec::from_iter(moments.on_timeline().iter().map(|moment| moment.now.position));
     report.check(
         State(now.last()),
@@ -66,9 +64,6 @@ fn holds(
     };
     let mut of_write = past().filter(|fact| batch_id.is_some() && fact.batch() == batch_id);
     Some(match *statement {
-        Statement::Appends(leader) => state.leader(id) == Some(leader) && copies?.contains(leader),
-        Statement::Fetches(followers) => followers.with(state.leader(id)?) == copies?,
-        Statement::Commits => is_acked && batch?.committed_at.is_some() && state.isr(id) == copies?,
         Statement::AwaitsCopies => batch?.outcome == ProduceOutcome::Pending && batch?.acks == Acks::All && copies?.contains(state.leader(id)?),
         Statement::AcksAtOnce => is_acked && batch?.acks == Acks::Leader,
         Statement::SendsWithoutAck => is_acked && batch?.acks == Acks::None,

@@ -1,6 +1,6 @@
 //! The sentences of a cause.
 
-use highwater_messages::{Locale, capacity, decisions as words, metadata};
+use highwater_messages::{Lang, Locale, capacity, decisions as words, metadata};
 use highwater_protocol::produce::Acks;
 
 use super::{Cause, Decision, DecisionKind, Question, Unclean};
@@ -163,7 +163,7 @@ impl Decision {
     }
 
     pub(crate) fn sentence(&self, record: Option<&str>, locale: &Locale) -> String {
-        as_sentence(self.clause(record, locale), record)
+        as_sentence(self.clause(record, locale), record, locale.lang)
     }
 }
 
@@ -209,7 +209,7 @@ impl Cause {
                             clauses.next().map(|first| words::of_run(lang, settings, first)),
                         );
                     }
-                    sentences.extend(clauses.map(|clause| as_sentence(clause, record)));
+                    sentences.extend(clauses.map(|clause| as_sentence(clause, record, lang)));
                 }
                 sentences.join(" ")
             }
@@ -217,12 +217,12 @@ impl Cause {
     }
 }
 
-/// The name of a record keeps its case at the start of a sentence.
-fn as_sentence(clause: String, record: Option<&str>) -> String {
+/// The name of a record keeps its case at the start of a sentence, and so does any name in Korean.
+fn as_sentence(clause: String, record: Option<&str>, lang: Lang) -> String {
     let starts_with_name = record
         .and_then(|name| clause.strip_prefix(name))
         .is_some_and(|rest| !rest.starts_with(|letter: char| letter.is_ascii_alphabetic()));
-    (if starts_with_name { clause } else { capitalized(&clause) }) + "."
+    (if starts_with_name || lang == Lang::Ko { clause } else { capitalized(&clause) }) + "."
 }
 
 pub(crate) fn capitalized(text: &str) -> String {
@@ -236,7 +236,8 @@ mod tests {
 
     #[test]
     fn only_a_whole_name_keeps_its_case() {
-        assert_eq!(as_sentence("b was lost".into(), Some("b")), "b was lost.");
-        assert_eq!(as_sentence("broker 0 had b".into(), Some("b")), "Broker 0 had b.");
+        assert_eq!(as_sentence("b was lost".into(), Some("b"), Lang::En), "b was lost.");
+        assert_eq!(as_sentence("broker 0 had b".into(), Some("b"), Lang::En), "Broker 0 had b.");
+        assert_eq!(as_sentence("acks가 1입니다".into(), None, Lang::Ko), "acks가 1입니다.");
     }
 }

@@ -12,13 +12,22 @@ use highwater_scenario::Timeline;
 
 use crate::cause::Question;
 
-/// The timeouts that end the waits of a failure. Two pictures have room for them only if the runs differ in that.
-pub(super) fn of_failure(runs: usize, question: Option<Question>) -> Vec<Timeout> {
-    if runs == 1 || question == Some(Question::Detection) {
-        vec![Timeout::BrokerSession, Timeout::ReplicaLag, Timeout::MemberSession]
-    } else {
-        Vec::new()
+/// The timeouts that can end the waits of a failure. The controller's line has room for the brokers' sessions. The others need a
+/// row, which two pictures have only if the runs differ in that.
+pub(super) fn of_failure(runs: &[&Timeline], question: Option<Question>) -> Vec<Timeout> {
+    let has_row = runs.len() == 1 || question == Some(Question::Detection);
+    let can_lag = |fact: &Fact| {
+        matches!(fact, Fact::LinkCut { .. } | Fact::HostChanged { .. })
+            || expired(fact).contains(&Timeout::ReplicaLag)
+    };
+    let mut timeouts = vec![Timeout::BrokerSession];
+    if has_row && runs.iter().any(|run| run.events().any(|event| can_lag(&event.fact))) {
+        timeouts.push(Timeout::ReplicaLag);
     }
+    if has_row && runs.iter().any(|run| run.last().groups().next().is_some()) {
+        timeouts.push(Timeout::MemberSession);
+    }
+    timeouts
 }
 
 /// The timeouts that expire in a script, if one of them is running at a caption.

@@ -4,19 +4,17 @@ use highwater_engine::ledger::ProduceOutcome;
 use highwater_engine::table::SmallMap;
 use highwater_engine::{Cluster, Event, Fact, Node, PartitionId};
 use highwater_messages::tell;
-use highwater_protocol::lag::Millis;
 use highwater_protocol::produce::Acks;
 use highwater_protocol::{BrokerId, BrokerSet};
 use highwater_scenario::Timeline;
 
 use super::choice::{Period, reaction_of};
 use super::script::has_authored_moments;
-use super::{BrokerFault, Moment, MomentKind, RunMoment, Statement};
+use super::{BrokerFault, MomentKind, RunMoment, Statement};
 use crate::cause::{Cause, Decision, DecisionKind, IsrSize, Question, leaderless};
 use crate::faults::{is_intervention, user_actions};
-use crate::moments::hop;
 use crate::result::{RunResult, Side};
-use crate::write::{Write, is_ack, is_append, is_power_loss, is_rejection, is_retry};
+use crate::write::{Write, is_append, is_power_loss, is_rejection, is_retry};
 use crate::{Subject, Which};
 
 /// One run, with the partition and the record that the moments follow.
@@ -128,34 +126,6 @@ impl<'a> Observer<'a> {
             statements: Vec::from_iter(statement),
             subject: side.subject.clone(),
         }
-    }
-
-    /// The append, the fetch and the ack of the first write after a time.
-    pub(super) fn introduction(&self, after: Millis) -> Option<Vec<Moment>> {
-        let (write, append) = Write::first(self.run, self.partition, after, is_append)?;
-        let (leader, ack) = (write.batch.acked_append?.broker, write.events(is_ack).next()?);
-        let fetched = self
-            .events(&(append.at..=ack.at - hop(self.run)))
-            .rfind(|event| matches!(event.fact, Fact::Replicated { from, to, .. } if from < to))?;
-        let followers =
-            write.holders(&self.run.state_at(self.run.position_at(fetched.at))).without(leader);
-        let parts = [
-            (MomentKind::Append, append.at, Statement::Appends(leader)),
-            (MomentKind::Fetch, fetched.at, Statement::Fetches(followers)),
-            (MomentKind::Commit, ack.at, Statement::Commits),
-        ];
-        let moment = |(kind, at, statement)| Moment {
-            kind,
-            at,
-            only_in: None,
-            before: None,
-            now: RunMoment {
-                position: self.run.position_at(at),
-                statements: vec![statement],
-                subject: Subject::new(self.partition, Some(&write)),
-            },
-        };
-        Some(parts.map(moment).into())
     }
 
     /// What the leader does with a write that arrives in a period.

@@ -4,6 +4,7 @@ use highwater_engine::{Category, EventId, Fact, PartitionId, Weight};
 use highwater_messages::tell;
 use highwater_scenario::Timeline;
 use highwater_scenario::failures::Failure;
+use highwater_scenario::outcome::user_partitions;
 
 use super::{Moment, MomentKind, RunMoment, Statement};
 use crate::alignment::Alignment;
@@ -62,6 +63,24 @@ pub(crate) fn with_captions(
         generated.splice(start..end, captions);
     }
     generated
+}
+
+/// The index of the first of these positions at which a log has a record. A question to the reader is not passed over.
+#[must_use]
+pub fn first_with_records(run: &Timeline, mut positions: impl Iterator<Item = usize>) -> usize {
+    let has_records = |position| {
+        let clusters = run.clusters_at(position);
+        clusters.sites().iter().any(|site| {
+            let cluster = clusters.get(*site);
+            let has_log = |id| {
+                let mut replicas = cluster.brokers().iter().filter_map(|it| it.replica(id));
+                replicas.any(|replica| replica.log.end().0 > 0)
+            };
+            user_partitions(cluster).any(has_log)
+        })
+    };
+    let question = run.predictions().next().map_or(usize::MAX, |it| it.position);
+    positions.position(|position| question <= position || has_records(position)).unwrap_or(0)
 }
 
 /// Whether a run's captions are its moments. Those of the playground's failures only add to their events.

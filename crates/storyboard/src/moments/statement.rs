@@ -15,10 +15,6 @@ use crate::cause::{Decision, DecisionKind, IsrSize, capitalized};
 /// A short sentence. "The record" is that of its [`RunMoment`](super::RunMoment).
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum Statement {
-    Appends(BrokerId),
-    Fetches(BrokerSet),
-    /// The high watermark has passed the record, and the producer has its ack.
-    Commits,
     /// The leader has the record, and the ack waits for its followers.
     AwaitsCopies,
     AcksAtOnce,
@@ -93,8 +89,7 @@ impl Marks {
             isr: statements.iter().any(|statement| {
                 matches!(
                     statement,
-                    Statement::Fetches(_)
-                        | Statement::Accepts(_)
+                    Statement::Accepts(_)
                         | Statement::Rejects(_)
                         | Statement::RejectsAppended(_)
                         | Statement::InSync(_)
@@ -103,11 +98,7 @@ impl Marks {
             high_watermark: statements.iter().any(|statement| {
                 matches!(
                     statement,
-                    Statement::Commits
-                        | Statement::Decided(Decision {
-                            kind: DecisionKind::HighWatermarkHeld(_),
-                            ..
-                        })
+                    Statement::Decided(Decision { kind: DecisionKind::HighWatermarkHeld(_), .. })
                 )
             }),
         }
@@ -125,13 +116,11 @@ impl Statement {
 
     fn brokers(&self) -> BrokerSet {
         match *self {
-            Self::Appends(broker)
-            | Self::LeaderDown(broker)
+            Self::LeaderDown(broker)
             | Self::Event(_, Some(broker))
             | Self::TakesOver { leader: broker, .. }
             | Self::CutOff { broker, .. } => BrokerSet::of(broker),
-            Self::Fetches(brokers)
-            | Self::Fails(_, brokers)
+            Self::Fails(_, brokers)
             | Self::Starts(brokers)
             | Self::ZoneLosesPower(_, brokers)
             | Self::NotEligible { running: brokers } => brokers,
@@ -144,9 +133,6 @@ impl Statement {
         let (lang, record) = (locale.lang, name.unwrap_or_default());
         let brokers = locale.broker_names(self.brokers());
         match *self {
-            Self::Appends(_) => words::appends(lang, record, brokers),
-            Self::Fetches(_) => words::fetches(lang, record),
-            Self::Commits => words::commits(lang, record),
             Self::AwaitsCopies => words::awaits_copies(lang, record),
             Self::AcksAtOnce => words::acks_at_once(lang, record),
             Self::SendsWithoutAck => words::sends_without_ack(lang, record),

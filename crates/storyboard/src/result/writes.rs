@@ -88,7 +88,7 @@ impl Side {
         let needs_extent = run.writes.count > 1 || run.writes.ending.repair().is_some();
         let text = match self.writes_result() {
             WritesResult::NotSimulated => metadata::not_simulated(lang),
-            WritesResult::WentOn => words::went_on(lang),
+            WritesResult::WentOn => assessment::writes_go_on(lang),
             WritesResult::Slowed(_) if run.setup.acks == Acks::None => {
                 run.describe(Measure::AckTime, lang)
             }
@@ -102,14 +102,16 @@ impl Side {
             WritesResult::Paused(ms) if !needs_extent => words::paused(lang, time(ms)),
             WritesResult::UntilFailover(..OUTAGE_MS) => mirror::until_failover(lang),
             WritesResult::UntilFailover(ms) => mirror::until_failover_after(lang, time(ms)),
-            WritesResult::StillStopped(WaitsFor::LowerWriteRate) => capacity::pile_up(lang),
-            WritesResult::StillStopped(WaitsFor::FasterLeader) => capacity::pile_up_at_leader(lang),
+            WritesResult::StillStopped(WaitsFor::LowerWriteRate) => capacity::writes_pile_up(lang),
+            WritesResult::StillStopped(WaitsFor::FasterLeader) => {
+                capacity::writes_pile_up_at_leader(lang)
+            }
             WritesResult::Stopped(0) => String::new(),
             WritesResult::Waited(_)
             | WritesResult::WaitedForRepair(_)
             | WritesResult::Paused(_)
             | WritesResult::Stopped(_)
-            | WritesResult::StillStopped(_) => assessment::they_stop(lang, extent),
+            | WritesResult::StillStopped(_) => assessment::writes_stop(lang, extent),
             WritesResult::NeverWork => words::never_work(lang),
         };
         let text = if run.outcome.without_writes >= OUTAGE_MS {
@@ -129,8 +131,6 @@ impl Side {
         } else {
             Severity::Good
         };
-        let is_attempted = self.writes_result() != WritesResult::NotAttempted;
-        let lead = if is_attempted { words::writes(lang) } else { words::availability(lang) };
-        ResultLine::new(severity, lead, assessment::join(lang, clauses))
+        ResultLine::of_clauses(severity, &assessment::join(lang, clauses), lang == Lang::Ko)
     }
 }

@@ -16,9 +16,7 @@ impl Storyboard {
     #[must_use]
     pub fn moments(&self) -> Option<&Moments> {
         let result = self.result()?;
-        Some(self.moments.get_or_init(|| {
-            Moments::new(self.drawn_before(), &self.now, result, self.introduction)
-        }))
+        Some(self.moments.get_or_init(|| Moments::new(self.drawn_before(), &self.now, result)))
     }
 
     pub(super) fn drawn_before(&self) -> Option<&Timeline> {

@@ -69,10 +69,7 @@ impl Storyboard {
         self.focus.get_or_init(|| {
             let runs = Vec::from_iter([&self.now].into_iter().chain(self.drawn_before()));
             let question = self.result().and_then(|result| result.cause.question());
-            let mut focus = crate::focus::of(&runs, question);
-            focus.requests.fetch |=
-                self.introduction.is_some() && runs.len() == 1 && self.result().is_some();
-            focus
+            crate::focus::of(&runs, question)
         })
     }
 

@@ -4,7 +4,7 @@ use highwater_assessment::assessment::{Assessment, Details, Measure};
 use highwater_assessment::changed::long_differences;
 use highwater_assessment::comparison::Comparison;
 use highwater_messages::metadata;
-use highwater_messages::{Lang, assessment, capacity, result, step, tradeoffs as words};
+use highwater_messages::{Lang, assessment, capacity, result, tradeoffs as words};
 use highwater_scenario::failures::FailureClass;
 use highwater_scenario::outcome::ByteOutcome;
 
@@ -26,12 +26,19 @@ impl FailureResults<'_> {
         if is_overloaded(&self.healthy.cell) {
             return capacity::overloaded(lang);
         }
-        let [(everyday, of_everyday), (disasters, of_disasters)] =
-            [FailureClass::Everyday, FailureClass::Disaster].map(|class| {
-                let rows = || self.rows.iter().filter(|row| row.failure.class == class);
-                (rows().filter(|row| row.cell.keeps_records()).count(), rows().count())
-            });
-        let counts = words::survival(lang, everyday, of_everyday, disasters, of_disasters);
+        let losing = || self.rows.iter().filter(|row| row.cell.harms_records());
+        let everyday = losing().filter(|row| row.failure.class == FailureClass::Everyday).count();
+        let counts = match (losing().count(), self.rows.len()) {
+            (0, total) => words::no_losses(lang, total),
+            (count, total) if everyday == 0 => words::losses(lang, count, total),
+            (count, total) => {
+                format!(
+                    "{} {}",
+                    words::losses(lang, count, total),
+                    words::everyday_losses(lang, everyday)
+                )
+            }
+        };
         // Otherwise a minimum that equals the replication factor would look best.
         let failing = self.rows.iter().filter(|row| {
             row.failure.class == FailureClass::Everyday && row.cell.outcome.rejected > 0
@@ -77,7 +84,11 @@ impl FailureResults<'_> {
         let [gains, costs] = [Comparison::gains, Comparison::drawbacks]
             .map(|measures| phrases(&healthy, &rows, measures, lang));
         let list = |phrases: &[String]| {
-            if phrases.is_empty() { words::none_in_these(lang) } else { step::list(lang, phrases) }
+            if phrases.is_empty() {
+                words::none_in_these(lang)
+            } else {
+                assessment::join(lang, phrases.to_vec())
+            }
         };
         let mut lines = if gains.is_empty() && costs.is_empty() {
             vec![words::no_difference(lang, settings)]

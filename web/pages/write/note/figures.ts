@@ -2,7 +2,7 @@
 
 import type * as wasm from "wasm:editor";
 
-import { figureWithPoster } from "../../../publish/export/html.ts";
+import { figureWithPoster, type Poster } from "../../../publish/export/html.ts";
 import { escapeHtml, tag } from "../../../publish/export/markup.ts";
 import { openPlayer } from "../../../elements/figure/open.ts";
 import { type FigureSource, resolveBlock } from "../../../publish/note/library.ts";
@@ -89,11 +89,13 @@ export class Figures {
     }
   }
 
-  private poster({ text, attributes }: FigureSource, language: string): { svg: string; captions: string[] } {
+  private poster({ text, attributes }: FigureSource, language: string): Poster {
     const { scene, moment, theme = "auto" } = toRenderOptions(attributes);
     const player = openPlayer(this.engine.Player, text, attributes, language);
     try {
-      return { svg: player.still((moment ?? scene ?? 1) - 1, theme), captions: player.outline().scenes.map(({ lead, rest }) => lead + rest) };
+      const { opening, scenes } = player.outline();
+      const drawn = moment ?? scene ?? opening + 1;
+      return { svg: player.still(drawn - 1, theme), captions: scenes.map(({ lead, rest }) => lead + rest), scene: drawn };
     } finally {
       player.free();
     }

@@ -1,6 +1,7 @@
 // The playground's settings and their results.
 
 import "../difference.test.mjs";
+import "../first-screen.test.mjs";
 import "../load.test.mjs";
 import "../machines.test.mjs";
 import "../moments.test.mjs";

@@ -48,6 +48,7 @@ pub(super) struct DocumentState {
     title: String,
     lang: Option<Lang>,
     details: Option<bool>,
+    solved: Option<&'static str>,
 }
 
 impl DocumentState {
@@ -64,6 +65,15 @@ impl DocumentState {
         self.lang = Some(store.lang);
         if self.details.replace(store.options.details) == Some(!store.options.details) {
             prefs::remember_details(store.options.details);
+        }
+    }
+
+    /// Remembers a challenge as soon as it is solved, which happens during playback.
+    pub(super) fn note_challenge(&mut self, store: &Store) {
+        if let Some((challenge, true)) = store.challenge
+            && self.solved.replace(challenge.id) != Some(challenge.id)
+        {
+            prefs::remember_solved(challenge.id);
         }
     }
 }

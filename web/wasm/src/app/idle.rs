@@ -21,7 +21,7 @@ impl App {
     pub(super) fn use_idle_time(&mut self, ctx: &Context<App>) {
         self.idle = None;
         let mut store = self.store.borrow_mut();
-        if !store.is_visible || !store.has_unprepared_neighbour() {
+        if !store.is_visible || crate::page::is_hidden() || !store.has_unprepared_neighbour() {
             return;
         }
         if store.is_idle() {

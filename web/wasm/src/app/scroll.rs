@@ -15,8 +15,8 @@ pub(super) fn follow(intent: &Intent, store: &Store) {
     if !page::is_small() || store.options.embed {
         return;
     }
-    // Two runs need the room of the site's header.
-    let to_settings = || page::scroll_to_top(".dials");
+    // Two runs need the room of the site's header and of the question.
+    let to_settings = || page::scroll_to_top(".dials, .figure");
     let to_picture = || page::scroll_to_top(".stage-frame");
     let has_operations = store.is_calm() && store.panel == Some(Panel::Operations);
     let has_captions = store.is_calm()
@@ -39,13 +39,17 @@ pub(super) fn follow(intent: &Intent, store: &Store) {
         Intent::CloseMenu if store.menu == Some(Menu::Cluster) => to_settings,
         // These move the controls and choose another failure.
         Intent::TakeStep(_) | Intent::ClearerFailure(_) => to_settings,
+        Intent::Failure(_) if store.is_calm() => || page::scroll_to(".figure"),
         // The cost is the last line on the screen.
         Intent::SliderReleased
         | Intent::Try(_)
         | Intent::Set(Setting::Acks | Setting::UncleanElection, _)
             if store.is_calm() && store.is_narrow() =>
         {
-            || page::scroll_to_top(".stacked .dials")
+            || {
+                page::scroll_to(".dials");
+                page::scroll_to_top(".stacked :is(.dials, .figure)");
+            }
         }
         Intent::AskNoMore if store.is_calm() && store.is_held() => to_settings,
         Intent::ToResult if store.shown_cause().is_some() => to_settings,

@@ -3,21 +3,17 @@
 use std::rc::Rc;
 
 use highwater_messages::moments;
-use highwater_storyboard::moments::Moments;
 use yew::prelude::*;
 
 use super::App;
 use crate::components::{
-    About, Actions, Answer, ChallengeBanner, Compare, Definition, Dials, Explorer, FailureTable,
-    Failures, Header, InForce, MoreSettings, Narration, NextStep, Notices, OpenFull, OpenMenu,
-    Operate, Outcome, PairBar, Placement, Questions, Quiz, ResultLines, Runs, Score, Script,
-    SettingsGrid, StressTest, Summary, Tabs, Tools, Transport, Ui, Verdict, Why,
+    About, Actions, Answer, ChallengeBanner, Compare, Counters, Definition, Dials, Explorer,
+    FailureTable, Failures, Header, InForce, MoreSettings, Narration, NextStep, Notices, OpenFull,
+    OpenMenu, Operate, Outcome, PairBar, Placement, Questions, Quiz, ResultLines, Runs, Score,
+    Script, SettingsGrid, StressTest, Summary, Tabs, Tools, Transport, Ui, Verdict, Why, has_title,
 };
 use crate::intent::Panel;
 use crate::store::{Slot, Which};
-
-/// On a phone, the caption of a taller picture would be more than a screen away from its first broker.
-const TALL_PICTURE: i32 = 560;
 
 /// Counters that say when a component has to be drawn again.
 #[derive(Default)]
@@ -78,7 +74,15 @@ impl App {
         let (embed, detailed) = (store.options.embed, store.options.detailed);
         let has_result = store.result().is_some();
         let shows_cause = store.shown_cause().is_some();
-        let is_tall = !store.is_fitted() && store.least_height() > TALL_PICTURE;
+        let (is_calm, is_single) = (store.is_calm(), store.before_run().is_none());
+        let has_question = store.shows_own_cluster() && !store.has_drawer();
+        // The order of the document is that of the screen.
+        let has_settings_first = store.has_drawer() || has_title(&store);
+        let last = store.timeline().last();
+        let has_counters = is_calm && is_single && store.timeline().is_live();
+        let has_score =
+            !is_calm || !has_result && (last.has_sizes() || last.groups().next().is_some());
+        let dials = html! { <Dials ui={run()} in_force={InForce::of(&store)} /> };
         let class = classes!(
             "page",
             has_result.then_some("has-result"),
@@ -87,6 +91,7 @@ impl App {
             store.is_fitted().then_some("fitted"),
             store.is_calm().then_some("calm"),
             (!store.has_drawer()).then_some("no-drawer"),
+            (!store.stage().has_details && !store.has_placement()).then_some("plain"),
             embed.then_some("compact"),
             detailed.then_some("detailed"),
         );
@@ -94,38 +99,49 @@ impl App {
             <div {class} onkeydown={&self.onkeydown}>
                 if embed { <OpenFull ..run() /> } else { <Header ..run() /> }
                 <main>
-                    <h1 class="out-of-sight" data-testid="title">{ store.title() }</h1>
+                    if has_question {
+                        <h1 class="headline" data-testid="question">{ moments::question(store.lang) }</h1>
+                        <h2 class="out-of-sight" data-testid="title">{ store.title() }</h2>
+                    } else {
+                        <h1 class={if has_settings_first { "out-of-sight" } else { "headline" }} data-testid="title">{ store.title() }</h1>
+                    }
                     <div class="out-of-sight" aria-live="polite" data-testid="live">{ &self.live.0 }</div>
-                    <Dials ui={run()} in_force={InForce::of(&store)} />
+                    if has_settings_first { { dials.clone() } }
                     <div class="figure tile" data-testid="figure">
                         <ChallengeBanner ..moment() />
-                        if !embed { <Failures ..run() /> }
-                        <div class="screen">
-                            <PairBar ..moment() />
-                            <Placement ..moment() />
-                            if store.moments().is_some_and(Moments::has_introduction) { <p class="tagline" data-testid="tagline">{ moments::tagline(store.lang) }</p> }
-                            if shows_cause { <Why ..run() /> }
-                            <div class="stage-frame" hidden={shows_cause} ref={&self.stage} ~style={format!("--least:{}", store.least_height())}>
-                                <div class="ruler" aria-hidden="true" />
-                                <Runs ui={moment()} micros={store.micros()} />
-                            </div>
-                            <div class={classes!("story", is_tall.then_some("follows"))}>
-                                <div class="say" tabindex="0">
-                                    if store.before_run().is_none() { <Narration ..moment() /> }
+                        if !embed && !is_calm { <Failures ..run() /> }
+                        <PairBar ..moment() />
+                        <Placement ..moment() />
+                        if shows_cause { <Why ..run() /> }
+                        <div class="stage-frame" hidden={shows_cause} ref={&self.stage} ~style={format!("--least:{}", store.least_height())}>
+                            <div class="ruler" aria-hidden="true" />
+                            <Runs ui={moment()} micros={store.micros()} />
+                        </div>
+                        <div class="narration">
+                            <div class="story">
+                                <div class="say" tabindex={embed.then_some("0")}>
+                                    if is_single { <Narration ..moment() /> }
                                     <ResultLines ..run() />
-                                    if store.before_run().is_none() && !store.is_held() { <Quiz ..moment() /> }
+                                    if !store.is_held() { <Quiz ..moment() /> }
                                     <Notices ..run() />
                                 </div>
-                                if has_result || store.offers_result() { <NextStep ..run() /> }
+                                if has_counters { <Counters ..moment() /> }
+                            </div>
+                            <div class="controls">
+                                <NextStep ..moment() />
+                                <Transport ..moment() />
                             </div>
                         </div>
                         <OpenMenu ..run() />
-                        <Transport ..moment() />
-                        if !embed { <Tools ..run() /> }
+                        if !embed && !is_calm { <Tools ..run() /> }
                         <Definition ..run() />
                     </div>
-                    if !(store.is_calm() && has_result) { <Score ..moment() /> }
-                    if store.is_calm() { <Summary ..run() /> }
+                    if !has_settings_first { { dials } }
+                    if has_score { <Score ..moment() /> }
+                    if is_calm {
+                        <div class="further"><Failures ..run() /><Summary ..run() /></div>
+                        if store.has_tools() { <Tools ..run() /> }
+                    }
                     { self.drawer() }
                 </main>
             </div>

@@ -6,7 +6,7 @@ mod rows;
 use highwater_assessment::{html, markdown};
 use highwater_engine::mirror::Site;
 use highwater_messages::playground::Text;
-use highwater_messages::{mirror, tradeoffs as words};
+use highwater_messages::{Label, mirror, tradeoffs as words};
 use highwater_protocol::node_ids::NodeIds;
 use highwater_trials::caveats;
 use highwater_trials::comparison::FailureResults;
@@ -109,10 +109,15 @@ pub(crate) fn Summary(ui: &Ui) -> Html {
     let store = ui.store();
     let survival = store.comparison(store.own_column()).map(|it| survival(ui, &it));
     let intent = if store.has_drawer() { Intent::CloseDrawer } else { Intent::Show(None) };
+    let label = if store.has_drawer() {
+        Label::Close.text(ui.lang).to_owned()
+    } else {
+        words::see_which(ui.lang)
+    };
     html! {
-        <button type="button" class="summary tile" data-testid="summary" aria-controls="drawer"
+        <button type="button" class="summary" data-testid="summary" aria-controls="drawer"
             aria-expanded={store.has_drawer().to_string()} onclick={ui.send(intent)}>
-            <b>{ words::tab_failures(ui.lang) }</b>{ " " }<span>{ survival.unwrap_or_default() }</span>
+            <span>{ survival.unwrap_or_default() }</span>{ " " }<u>{ label }</u>
         </button>
     }
 }

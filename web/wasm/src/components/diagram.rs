@@ -114,7 +114,7 @@ fn packets(store: &Store, which: Which, drawing: &Drawing, micros: u64) -> Vec<S
         return Vec::new();
     }
     let (run, position) = store.shown(which);
-    playback::packet_shapes(run, position, micros, drawing)
+    playback::packet_shapes(run, position, micros, drawing).into()
 }
 
 #[derive(PartialEq, Properties)]

@@ -1,8 +1,7 @@
-//! What to try: the one-press failures, the library, the cluster's shape, and a challenge.
+//! What to try: the menu of failures, the cluster's shape, and a challenge.
 
 use highwater_messages::playground::{self, Text};
-use highwater_messages::{Label, result, tradeoffs as words};
-use highwater_playground::challenge::{self, Challenge};
+use highwater_messages::{Label, moments, result};
 use highwater_playground::shape;
 use highwater_scenario::failures::{Failure, FailureClass, HEALTHY};
 use highwater_scenario::library;
@@ -15,13 +14,10 @@ use super::{Ui, filtered};
 use crate::intent::{Intent, Menu, SearchIntent};
 use crate::store::Source;
 
-/// How many failures have a button, except on a phone. The others are in the menu.
-const BUTTONS: usize = 3;
-/// What precedes the id of a challenge in the menu.
-const CHALLENGE: &str = "challenge:";
 /// The entries of the menu that are no scenarios.
 const WORST: &str = "search:worst";
 const LIBRARY: &str = "page:library";
+const CHALLENGES: &str = "page:challenges";
 
 #[component]
 pub(crate) fn Failures(ui: &Ui) -> Html {
@@ -29,12 +25,7 @@ pub(crate) fn Failures(ui: &Ui) -> Html {
     let title = |failure: &Failure| {
         store.failure_named(failure.name).map(|it| it.title(lang)).unwrap_or_default()
     };
-    let (first, rest) = Failure::COMPARED.split_at(if store.is_narrow() { 0 } else { BUTTONS });
-    let chips = first.iter().map(|it| {
-        let is_shown = store.derived().failure == Some(it.name);
-        ui.toggle(&format!("failure-{}", it.name), &title(it), is_shown, Intent::Failure(it.name))
-    });
-    let in_menu = || rest.iter().chain(Failure::OTHERS).chain(Failure::OF_STEPS);
+    let in_menu = || Failure::COMPARED.iter().chain(Failure::OTHERS).chain(Failure::OF_STEPS);
     let value = match &store.choices().source {
         _ if let Some(failure) = in_menu().find(|it| store.derived().failure == Some(it.name)) => {
             failure.name
@@ -67,27 +58,15 @@ pub(crate) fn Failures(ui: &Ui) -> Html {
         let failures = in_menu().filter(|it| it.class() == class);
         (class_title(class, lang), failures.map(|it| (it.name.to_owned(), title(it))).collect())
     };
-    let groups = [
-        of_class(FailureClass::Everyday),
-        of_class(FailureClass::Disaster),
-        (
-            playground::challenges(lang),
-            challenge::ALL
-                .iter()
-                .map(|it| (format!("{CHALLENGE}{}", it.id), it.title(lang).to_owned()))
-                .collect(),
-        ),
-    ];
+    let groups = [FailureClass::Everyday, FailureClass::Disaster].map(of_class);
     let groups: Vec<_> = groups.into_iter().chain(scenarios).collect();
     let mut options = vec![
-        (
-            OWN_TEXT.to_owned(),
-            if first.is_empty() { Text::Failures.text(lang).to_owned() } else { words::more(lang) },
-        ),
-        (HEALTHY.to_owned(), result::break_it(lang)),
+        (OWN_TEXT.to_owned(), Text::Failures.text(lang).to_owned()),
+        (HEALTHY.to_owned(), result::healthy_cluster(lang)),
         (WORST.to_owned(), Text::FindWorst.text(lang).to_owned()),
         (FREE_PLAY.to_owned(), Label::FreePlay.text(lang).to_owned()),
         (LIBRARY.to_owned(), result::library(lang)),
+        (CHALLENGES.to_owned(), playground::challenges(lang)),
     ];
     // A cluster without traffic is for stepping through single requests.
     options.retain(|(name, _)| name != FREE_PLAY || value == FREE_PLAY || !store.is_calm());
@@ -95,21 +74,23 @@ pub(crate) fn Failures(ui: &Ui) -> Html {
         FREE_PLAY => Some(Intent::OpenFreePlay),
         OWN_TEXT => None,
         WORST => Some(Intent::Search(SearchIntent::Worst)),
-        LIBRARY => Some(Intent::VisitLibrary),
+        LIBRARY => Some(Intent::VisitLibrary("")),
+        CHALLENGES => Some(Intent::VisitLibrary("#challenges")),
         _ if let Some(failure) = Failure::named(&name) => Some(Intent::Failure(failure.name)),
-        _ if let Some(id) = name.strip_prefix(CHALLENGE) => {
-            Some(Intent::Challenge(Challenge::by_id(id)?.id))
-        }
         _ => Some(Intent::OpenLibrary(name)),
     });
     html! {
         <div class={classes!("chips", (value != OWN_TEXT).then_some("from-menu"))} role="group" aria-label={Text::Failures.text(lang)}>
-            if !first.is_empty() { <span class="scroll">{ for chips }</span> }
             <Select id="scenario-picker" label={Label::Scenario.text(lang)} {options} {groups} value={value.to_owned()} {onchange} />
-            if !first.is_empty() { { ui.button("own-faults", &result::break_it(lang), Intent::Failure(HEALTHY)) } }
-            <button type="button" class="shape" data-testid="cluster" aria-haspopup="dialog" onclick={ui.send(Intent::OpenMenu(Menu::Cluster))}>
-                { shape::summary(store.timeline().last(), lang) }
-            </button>
+            if store.has_tools() {
+                <button type="button" class="shape" data-testid="cluster" aria-haspopup="dialog" onclick={ui.send(Intent::OpenMenu(Menu::Cluster))}>
+                    { shape::summary(store.timeline().last(), lang) }
+                </button>
+            }
+            if !store.has_drawer() {
+                <button type="button" class="more" data-testid="more" aria-expanded={store.has_tools().to_string()}
+                    onclick={ui.send(Intent::ToggleTools)}>{ moments::more(lang) }</button>
+            }
         </div>
     }
 }

@@ -7,7 +7,7 @@ use highwater_messages::{Label, caption, menus, playground, result, tradeoffs};
 use highwater_playground::actions::menu_label;
 use highwater_playground::shape;
 use highwater_scenario::ScriptEnd;
-use highwater_scenario::failures::{Failure, HEALTHY};
+use highwater_scenario::failures::Failure;
 use highwater_scenario::link::Note;
 use highwater_scenario::link::compression::EXPANDED_MAX;
 use highwater_storyboard::Remark;
@@ -22,10 +22,11 @@ use crate::store::{Notice, Store};
 pub(crate) fn Notices(ui: &Ui) -> Html {
     let (store, lang) = (ui.store(), ui.lang);
     let result = match store.timeline().script_end() {
+        ScriptEnd::Finished if let Some(reason) = store.runs().no_effect(lang) => Some(reason),
         ScriptEnd::Finished => store.change().filter(|_| store.result().is_none()).map(|change| {
             // "Nothing is lost" would read as a verdict on the setting.
-            let is_untested = store.derived().failure == Some(HEALTHY)
-                && store.derived().assessment.outcome.without_writes == 0;
+            let is_untested =
+                store.is_healthy() && store.derived().assessment.outcome.without_writes == 0;
             if is_untested {
                 result::no_fault_yet(lang, &change.settings(lang)[1])
             } else {
@@ -67,7 +68,10 @@ pub(crate) fn Notices(ui: &Ui) -> Html {
         ("searching", "notice pending", searching.unwrap_or_default()),
         ("remarks", "notice", remarks.join(" ")),
     ];
-    let clearer = result.as_ref().filter(|_| store.result().is_none()).and_then(|_| store.clearer_failure()).map(|failure| {
+    // At a result, the main button makes this offer.
+    let offers_failure =
+        store.result().is_none() || store.runs().has_no_effect() && !store.is_held();
+    let clearer = result.as_ref().filter(|_| offers_failure).and_then(|_| store.clearer_failure()).map(|failure| {
         let title = &failure.title(lang);
         html! {
             <>{ " " }{ tradeoffs::see_difference(lang) }{ " " }{ ui.button("clearer", title, Intent::ClearerFailure(failure.id.clone())) }</>

@@ -3,9 +3,8 @@
 use highwater_assessment::assessment::Assessment;
 use highwater_engine::Fact;
 use highwater_messages::metadata;
-use highwater_messages::playground::{self, Text};
-use highwater_messages::{Label, capacity, moments};
-use highwater_playground::actions::{Action, leader_of_traffic};
+use highwater_messages::playground;
+use highwater_messages::{Label, capacity, result};
 use highwater_playground::caption::Kind;
 use highwater_storyboard::label::short_duration;
 use highwater_storyboard::moments::MomentKind;
@@ -20,11 +19,14 @@ pub(crate) fn Narration(ui: &Ui) -> Html {
     let store = ui.store();
     if let Some([_, sentence]) = store.sentences() {
         // The result has its own lines, and each of two runs its own sentence.
-        let hidden = store.result_lines().is_some();
+        let hidden = store.result_lines().is_some() || store.before_run().is_some();
         let is_step = store.moment().is_some_and(|moment| moment.kind == MomentKind::Step);
         return html! {
             <section class="now" data-testid="now" {hidden} aria-label={Label::Now.text(ui.lang)}>
-                if !hidden { <p class="what">{ with_terms(ui, &sentence) }</p> }
+                <div>
+                    if let Some(start) = store.skipped_start() { <p class="start" data-testid="start">{ start }</p> }
+                    if !hidden { <p class="what">{ with_terms(ui, &sentence) }</p> }
+                </div>
                 if is_step && !store.is_calm() { { why_button(ui, store.now().event.is_some()) } }
             </section>
         };
@@ -40,9 +42,8 @@ pub(crate) fn Narration(ui: &Ui) -> Html {
         .then(|| Assessment::at(store.timeline(), store.position()).outcome)
         .filter(|it| it.lost > 0)
         .map(|it| it.amounts().lost);
-    let is_welcome = now.sentence.what == Text::Welcome.text(ui.lang);
-    // The usual hint suggests a failure, which does not count in a challenge.
-    let (what, why) = if is_welcome && store.challenge.is_some() {
+    // The usual text does not mention the goal of a challenge.
+    let (what, why) = if now.kind == Kind::Welcome && store.challenge.is_some() {
         (playground::challenge_welcome(ui.lang), "")
     } else {
         (now.sentence.what.clone(), now.sentence.why.as_str())
@@ -51,10 +52,7 @@ pub(crate) fn Narration(ui: &Ui) -> Html {
         store.timeline().last().metadata_copies().next().and_then(|_| {
             metadata::safe_order(&store.timeline().state_at(store.position()), ui.lang)
         });
-    let offers_crash = is_welcome && store.challenge.is_none() && !store.options.embed;
-    let leader = offers_crash
-        .then(|| leader_of_traffic(&store.timeline().state_at(store.position())))
-        .flatten();
+    let offers_result = store.offers_result() && store.leader_to_crash().is_some();
     html! {
         <section class={classes!("now", now.is_violation.then_some("alarm"))} data-testid="now"
             aria-label={Label::Now.text(ui.lang)}>
@@ -68,10 +66,7 @@ pub(crate) fn Narration(ui: &Ui) -> Html {
                 if let Some(order) = safe_order { <p class="why" data-testid="safe-order"><b>{ order }</b></p> }
                 if store.options.detailed { <ul class="also">for what in &now.others { <li>{ what }</li> }</ul> }
             </div>
-            if let Some(leader) = leader {
-                <button type="button" class="offer" data-testid="crash-in-write"
-                    onclick={ui.send(Intent::Act(Action::CrashInNextWrite(leader)))}>{ moments::crash_in_write(ui.lang) }</button>
-            }
+            if offers_result { { ui.button("to-result", &result::show(ui.lang), Intent::ToResult) } }
             { why_button(ui, now.event.is_some()) }
         </section>
     }

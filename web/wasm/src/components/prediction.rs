@@ -1,7 +1,7 @@
 //! What the script asks the reader before it goes on, and what came of the answer.
 
 use highwater_figure::words::{prediction_answer, prediction_question};
-use highwater_messages::{Label, caption};
+use highwater_messages::{Label, caption, moments};
 use highwater_scenario::{PredictedValue, Prediction};
 use yew::prelude::*;
 
@@ -17,6 +17,9 @@ const BUTTONS_MAX: usize = 7;
 #[component]
 pub(crate) fn Quiz(ui: &Ui) -> Html {
     let store = ui.store();
+    if store.before_run().is_some() {
+        return store.step_guess().map(|standing| of_step(ui, standing)).unwrap_or_default();
+    }
     let Some((_, prediction, standing)) = store.asked() else { return Html::default() };
     let guesses = &store.guesses;
     let (mark, told) = match standing {
@@ -46,6 +49,33 @@ pub(crate) fn Quiz(ui: &Ui) -> Html {
             </div>
             <p class="hint" hidden={guesses.all == 0}>{ score }</p>
         </section>
+    }
+}
+
+/// The question whether a step loses records, which does not hold up playback.
+fn of_step(ui: &Ui, standing: Standing) -> Html {
+    let lang = ui.lang;
+    let answer =
+        |is_lost| if is_lost { moments::guess_lost(lang) } else { moments::guess_kept(lang) };
+    let settings = ui.store().change().map(|it| it.settings(lang)).unwrap_or_default();
+    let guess = match standing {
+        Standing::Waiting(guess) => Some(guess == PredictedValue::Lost(true)),
+        _ => None,
+    };
+    // The buttons stay after a press, and with them the keyboard's focus.
+    let buttons = [("guess-lost", true), ("guess-kept", false)].map(|(id, is_lost)| {
+        ui.toggle(
+            id,
+            &answer(is_lost),
+            guess == Some(is_lost),
+            Intent::Guess(PredictedValue::Lost(is_lost)),
+        )
+    });
+    html! {
+        <div class="guess" role="group" aria-labelledby="guess-question">
+            <p id="guess-question">{ moments::guess(lang, ui.store().title(), &settings[1]) }</p>
+            <span class="segments">{ for buttons }</span>
+        </div>
     }
 }
 

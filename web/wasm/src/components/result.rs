@@ -14,7 +14,7 @@ use super::Ui;
 use super::cell::severity_class;
 use super::terms::with_terms;
 use crate::intent::Intent;
-use crate::store::Offer;
+use crate::store::{Offer, Standing};
 
 #[component]
 pub(crate) fn ResultLines(ui: &Ui) -> Html {
@@ -27,6 +27,11 @@ pub(crate) fn ResultLines(ui: &Ui) -> Html {
         .sentences()
         .map(|[_, now]| now)
         .filter(|cause| !cause.is_empty() && store.before_run().is_none() && !is_advice);
+    let guess = store.step_guess().map(|standing| match standing {
+        Standing::Right => moments::guess_right(ui.lang),
+        _ => moments::guess_wrong(ui.lang),
+    });
+    let offers_run_on = store.can_run_on() && !matches!(store.offer(), Offer::RunOn);
     let end = store.timeline().last();
     let remark =
         |kind| store.runs().remarks(&[kind], &store.derived().assessment.outcome, ui.lang).pop();
@@ -41,6 +46,8 @@ pub(crate) fn ResultLines(ui: &Ui) -> Html {
                 if let Some(chapter) = store.chapter() {
                     { " " }<a data-testid="learn" href={format!("learn.html?lang={}#{chapter}", ui.lang.tag())}>{ moments::learn(ui.lang) }</a>
                 }
+                if let Some(text) = guess { { " " }<b class="guessed" data-testid="guess">{ text }</b> }
+                if offers_run_on { { " " }{ ui.button("run-on", &moments::run_on(ui.lang), Intent::RunOn) } }
             </div>
             if let Some(line) = store.result().filter(|it| it.before().is_none()).and_then(|it| it.now.group_line(ui.lang)) {
                 <div class="copies" data-testid="group-result"><b class={severity_class(line.severity)}>{ line.lead }</b>{ " " }{ line.text }</div>
@@ -75,14 +82,17 @@ fn copies(ui: &Ui, result: CopiesResult) -> Html {
     }
 }
 
-/// It is one button throughout, so that it keeps the keyboard's focus from step to step.
+/// The main button. It is one button throughout, so that it keeps the keyboard's focus from step to step.
 #[component]
 pub(crate) fn NextStep(ui: &Ui) -> Html {
     let (store, lang) = (ui.store(), ui.lang);
+    let can_crash = store.leader_to_crash().is_some();
     let (id, text, intent) = match store.is_held().then(|| store.offer()) {
+        None if can_crash => ("crash-leader", moments::crash_leader(lang), Intent::CrashLeader),
+        None if store.result().is_none() && !store.offers_result() => return Html::default(),
         None => ("to-result", words::show(lang), Intent::ToResult),
         Some(Offer::Step(step)) => {
-            ("next", step.question(store.derived().failure, lang), Intent::TakeStep(step))
+            ("next", step.question(store.failure_of_steps(), lang), Intent::TakeStep(step))
         }
         Some(Offer::Failure(it)) => (
             "clearer",
@@ -98,9 +108,10 @@ pub(crate) fn NextStep(ui: &Ui) -> Html {
         Some(Offer::Settings(settings, name)) => {
             ("try-settings", moments::compare_with(lang, name), Intent::Try(*settings))
         }
+        Some(Offer::RunOn) => ("run-on", moments::run_on(lang), Intent::RunOn),
         Some(Offer::BreakIt) => ("break-it", words::break_it(lang), Intent::Failure(HEALTHY)),
     };
-    // Below two stacked pictures, the button shares a row with the result.
+    // Below two stacked pictures, the button shares a row with the playback controls.
     let is_short = store.stage().is_stacked() && store.shown_step().is_some();
     let label = match (is_short, store.is_held()) {
         (false, _) => text.clone(),
@@ -110,7 +121,7 @@ pub(crate) fn NextStep(ui: &Ui) -> Html {
     html! {
         <div class={classes!("onward", is_short.then_some("short"))}>
             if let Some(step) = store.shown_step() { <small data-testid="step-number">{ moments::step(lang, step.number(), Step::ALL.len()) }</small> }
-            <button type="button" class={classes!("next", store.is_held().then_some("primary"))} data-testid={id}
+            <button type="button" class={classes!("next", (can_crash || store.is_held()).then_some("primary"), store.is_held().then_some("held"))} data-testid={id}
                 title={is_short.then_some(text)} onclick={ui.send(intent)}>{ label }</button>
         </div>
     }

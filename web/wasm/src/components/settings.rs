@@ -49,7 +49,7 @@ pub(crate) struct DialsProps {
     pub in_force: InForce,
 }
 
-/// The main settings, above the picture.
+/// The main settings, each with what it buys and costs.
 #[component]
 pub(crate) fn Dials(DialsProps { ui, in_force }: &DialsProps) -> Html {
     let (store, lang) = (ui.store(), ui.lang);
@@ -74,11 +74,21 @@ pub(crate) fn Dials(DialsProps { ui, in_force }: &DialsProps) -> Html {
         (Setting::UncleanElection, costs.unclean),
         (Setting::Acks, costs.acks),
     ];
-    // A narrow page has room for the line of the control that was moved last.
-    let last = store.last_set().filter(|last| costs.iter().any(|(setting, _)| setting == last));
-    let last = last.unwrap_or(Setting::ReplicationFactor);
-    let costs = costs.map(|(setting, text)| html! {
-        <small class={classes!("cost", (setting == last).then_some("last"))} data-testid={format!("cost-{}", test_id(setting))}>{ text }</small>
+    let is_unfolded = use_state(|| false);
+    let can_fold = has_title(&store);
+    let folding = can_fold.then(|| {
+        let (state, is_open) = (is_unfolded.clone(), *is_unfolded);
+        html! {
+            <button type="button" class="unfold" data-testid="unfold-settings" aria-expanded={is_open.to_string()}
+                onclick={move |_| state.set(!is_open)}>{ Label::Settings.text(lang) }</button>
+        }
+    });
+    let is_folded = |setting| can_fold && !*is_unfolded && !store.depends_on(setting);
+    // Only a column of settings has room for every line. Otherwise that of the control that was moved last is shown.
+    let [rf_cost, min_isr_cost, unclean_cost, acks_cost] = costs.map(|(setting, text)| html! {
+        if !store.options.embed && !is_folded(setting) {
+            <small class={classes!("cost", (store.last_set() == Some(setting)).then_some("last"))} data-testid={format!("cost-{}", test_id(setting))}>{ text }</small>
+        }
     });
     let badge = |id: &'static str, value: Option<String>| {
         html! {
@@ -97,22 +107,14 @@ pub(crate) fn Dials(DialsProps { ui, in_force }: &DialsProps) -> Html {
         "unclean-now",
         (in_force.is_unclean != at.unclean).then(|| state.text(lang).to_owned()),
     );
-    let is_unfolded = use_state(|| false);
-    let can_fold = has_title(&store) && store.is_narrow();
-    let folding = can_fold.then(|| {
-        let (state, is_open) = (is_unfolded.clone(), *is_unfolded);
-        html! {
-            <button type="button" class="unfold" data-testid="unfold-settings" aria-expanded={is_open.to_string()}
-                onclick={move |_| state.set(!is_open)}>{ Label::Settings.text(lang) }</button>
-        }
-    });
-    let is_folded = |setting| can_fold && !*is_unfolded && !store.depends_on(setting);
     html! {
         <section class={classes!("dials", "tile", can_fold.then_some("foldable"))} aria-label={Label::Settings.text(lang)}>
             if !store.options.embed { { subject(ui, folding) } }
             if store.timeline().pair().is_some() { <b class="dials-cluster">{ highwater_messages::mirror::title(lang, store.timeline().shown()) }</b> }
             if !is_folded(Setting::ReplicationFactor) { { count(ui, Setting::ReplicationFactor, Term::Replica, rf, (at.rf, most)) } }
+            { rf_cost }
             if !is_folded(Setting::MinInsyncReplicas) { { count(ui, Setting::MinInsyncReplicas, Term::Minimum, min_isr, (at.min_isr, most)) } }
+            { min_isr_cost }
             <div class="dial" hidden={is_folded(Setting::UncleanElection)}>
                 <span id="unclean-name">{ term(ui, Text::Unclean.text(lang), Term::UncleanElection) }{ unclean }</span>
                 <span class="segments" role="group" aria-labelledby="unclean-name" title={Setting::UncleanElection.row().name}>
@@ -121,22 +123,27 @@ pub(crate) fn Dials(DialsProps { ui, in_force }: &DialsProps) -> Html {
                     }
                 </span>
             </div>
+            { unclean_cost }
             <div class="dial" hidden={is_folded(Setting::Acks)}>
                 <span>{ term(ui, "acks", Term::Acks) }</span>
                 <span class="segments" role="group" aria-label={Label::AcksForAll.text(lang)} data-testid="acks">{ for acks }</span>
             </div>
-            <div class="dial" hidden={is_folded(Setting::Kafka)}>
+            { acks_cost }
+            <div class="dial release" hidden={is_folded(Setting::Kafka) || !store.has_tools()}>
                 <span>{ "Kafka" }{ version }</span>
                 { kafka::common(ui) }
             </div>
-            if !store.options.embed { <>{ for costs }</> }
         </section>
     }
 }
 
-fn has_title(store: &Store) -> bool {
+/// Whether the title of a library scenario stands in the place of the folded settings, as it does on a phone.
+pub(crate) fn has_title(store: &Store) -> bool {
     let source = &store.choices().source;
-    matches!(source, Source::Library(_)) && !source.is_of_playground() && store.is_calm()
+    matches!(source, Source::Library(_))
+        && !source.is_of_playground()
+        && store.is_calm()
+        && store.is_narrow()
 }
 
 /// The title of a library scenario, the switch of a scenario's `contrast`, and the button that unfolds the other settings.
@@ -144,10 +151,15 @@ fn subject(ui: &Ui, folding: Option<Html>) -> Html {
     let store = ui.store();
     let has_title = has_title(&store);
     let switch = store.contrast().map(|contrast| {
-        let sides = contrast.sides.map(|side| {
-            (format!("side-{}", side.value), side.value, side.is_shown, Intent::Try(side.settings))
+        let sides = contrast.sides.each_ref().map(|side| {
+            (
+                format!("side-{}", side.value),
+                side.label(ui.lang),
+                side.is_shown,
+                Intent::Try(side.settings),
+            )
         });
-        ui.segments(contrast.name, sides)
+        ui.segments(&contrast.name(ui.lang), sides)
     });
     html! {
         if has_title || switch.is_some() {

@@ -1,4 +1,4 @@
-//! The row below the playback controls: the timeline's legend, undo, the level of detail, Make a figure and Share.
+//! The tools: the timeline's legend, undo, the level of detail, Make a figure and Share.
 
 use highwater_messages::playground::{Text, redo};
 use highwater_messages::{Label, Lang, result, tradeoffs};
@@ -52,8 +52,8 @@ pub(crate) fn Tools(ui: &Ui) -> Html {
                 <button type="button" data-testid={id} disabled={!is_possible} hidden={!is_possible && !has_all}
                     onclick={ui.send(intent)}>{ text }</button>
             }
+            { ui.button("start-over", Text::StartOver.text(lang), Intent::Failure(failures::HEALTHY)) }
             if has_all {
-                { ui.button("start-over", Text::StartOver.text(lang), Intent::Failure(failures::HEALTHY)) }
                 { ui.toggle("find-worst", Text::FindWorst.text(lang), store.searching.is_working(), Intent::Search(SearchIntent::Worst)) }
             }
             <Select id="detail" label={result::detail(lang)} options={DETAILS.map(|detail| option(detail, lang)).to_vec()}

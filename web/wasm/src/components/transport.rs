@@ -27,28 +27,34 @@ pub(crate) fn Transport(ui: &Ui) -> Html {
         .collect();
     let moments =
         store.moments().filter(|moments| moments.list.len() > 1 && bar_moments(&store).is_none());
+    // The first screen can only be paused.
+    let has_timeline = store.has_tools() || store.moments().is_some();
     html! {
-        <div class="transport">
+        <div class={classes!("transport", (!has_timeline).then_some("only-pause"))}>
             <div class="play-controls">
                 { button(ui, "play", play, icon, Intent::TogglePlay) }
-                { button(ui, "step-back", Label::StepBack, BACK, Intent::Step(Direction::Backward, None)) }
-                { for moments.map(|moments| moment_buttons(ui, moments)) }
-                { button(ui, "step", Label::Step, STEP, Intent::Step(Direction::Forward, None)) }
-            </div>
-            <div class="timeline">
-                <Scrubber ..ui.clone() />
-                if !store.is_calm() {
-                    <Select id="speed" label={Label::Speed.text(lang)} {options} value={store.speed.to_string()}
-                        onchange={filtered(&ui.on, |value: String| value.parse().ok().map(Intent::Speed))} />
+                if has_timeline {
+                    { button(ui, "step-back", Label::StepBack, BACK, Intent::Step(Direction::Backward, None)) }
+                    { for moments.map(|moments| moment_buttons(ui, moments)) }
+                    { button(ui, "step", Label::Step, STEP, Intent::Step(Direction::Forward, None)) }
                 }
             </div>
+            if has_timeline {
+                <div class="timeline">
+                    <Scrubber ..ui.clone() />
+                    if !store.is_calm() {
+                        <Select id="speed" label={Label::Speed.text(lang)} {options} value={store.speed.to_string()}
+                            onchange={filtered(&ui.on, |value: String| value.parse().ok().map(Intent::Speed))} />
+                    }
+                </div>
+            }
         </div>
     }
 }
 
 fn button(ui: &Ui, id: &'static str, label: Label, icon: &'static str, intent: Intent) -> Html {
     html! {
-        <button type="button" class={classes!(id, (id == "play").then_some("primary"))} data-testid={id}
+        <button type="button" class={id} data-testid={id}
             aria-label={label.text(ui.lang)} title={label.text(ui.lang)} onclick={ui.send(intent)}>
             <svg viewBox="0 0 20 20" aria-hidden="true"><path d={icon} /></svg>
         </button>

@@ -158,7 +158,7 @@ impl Heights {
         self.has_producer_line = room.take(producer * LINE);
         self.panels = room.take_rows(diagram.panels().len(), PANEL);
         self.omits_rows = room.has_refused;
-        self.has_timeout = !focus.timeouts.is_empty() && room.take(TIMEOUT_ROW);
+        self.has_timeout = diagram.has_timeout_row() && room.take(TIMEOUT_ROW);
         self.has_member_lines = self.hidden_members == 0 && room.take(members * LINE);
     }
 

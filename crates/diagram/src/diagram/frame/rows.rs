@@ -11,7 +11,7 @@ use crate::diagram::panels::PANEL;
 use crate::diagram::target::TARGET;
 use crate::diagram::text::LINE;
 use crate::diagram::timeouts::TIMEOUT_ROW;
-use crate::diagram::{Diagram, hosts, map, racks};
+use crate::diagram::{Diagram, controller_line, hosts, map, racks};
 use crate::layout::Box4;
 use crate::model::{BrokerView, MembershipView};
 
@@ -70,11 +70,15 @@ impl Frame {
     fn place_logs(&mut self, diagram: &Diagram<'_>, heights: &Heights, mut y: i32) -> i32 {
         // The offsets are below the names of several partitions, and above the ISR's band.
         let (names, axis) = (names_height(diagram), if heights.has_axis { LINE } else { 0 });
-        let (names_top, axis_top) =
-            if diagram.has_several_partitions() { (y, y + names) } else { (y + axis, y) };
+        let controller = controller_line::own_height(diagram);
+        let (names_top, axis_top) = if diagram.has_several_partitions() {
+            (y, y + names)
+        } else {
+            (y + axis + controller, y)
+        };
         self.heading = self.row(names_top, names);
         self.axis = heights.has_axis.then_some(axis_top + LINE / 2 - 1);
-        y += names + axis;
+        y += names + axis + controller;
         if diagram.is_collapsed() {
             let row = self.card.down(y);
             self.collapsed = Some(row);
@@ -86,6 +90,9 @@ impl Frame {
         }
         self.watermark = (heights.watermark > 0).then_some(self.row(y, heights.watermark));
         y += heights.watermark;
+        let top = names_top - controller;
+        let bottom = y - if heights.watermark > 0 { 1 } else { (self.gap - 2).max(0) };
+        self.cluster = Box4 { y: top, h: bottom - top, ..self.centre };
         for _ in 0..heights.notes {
             self.notes.push(self.row(y, LINE));
             y += LINE;

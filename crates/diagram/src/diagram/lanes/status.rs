@@ -60,7 +60,7 @@ impl Status {
             _ => single_consumer(diagram),
         };
         let error = diagram.applications.and_then(|snapshot| snapshot.fetch_errors.get(&node));
-        let (lang, tone) = (diagram.locale.lang, diagram.outage_tone());
+        let (lang, tone) = (diagram.locale.lang, Style::Stalled);
         let error = error.map(|error| match error {
             FetchError::NoLeader => {
                 let name =
@@ -171,7 +171,7 @@ fn member(diagram: &Diagram<'_>, id: u8) -> Status {
         let line = match chip {
             Some((label, _)) => (vec![label.text(lang)], Style::None),
             None if has_failed => {
-                (vec![Label::Crashed.text(lang).to_ascii_lowercase()], diagram.outage_tone())
+                (vec![Label::Crashed.text(lang).to_ascii_lowercase()], Style::Bad)
             }
             None => (vec![Label::Stopped.text(lang).to_owned()], Style::None),
         };

@@ -7,13 +7,21 @@ use highwater_messages::{Lang, marks};
 
 use crate::consumers::{Work, WorkMark};
 use crate::diagram::canvas::{class, rect, when};
-use crate::diagram::records;
 use crate::diagram::text::Line;
+use crate::diagram::{Diagram, records};
 use crate::draw::{Shape, Style};
 use crate::layout::Box4;
 
-pub(super) fn of(mark: &WorkMark, place: Box4) -> Shape {
-    let shapes = shapes(&mark.work, Box4 { x: 0, y: 0, ..place });
+pub(super) fn of(diagram: &Diagram<'_>, mark: &WorkMark, place: Box4) -> Shape {
+    let own = Box4 { x: 0, y: 0, ..place };
+    // A compact diagram has no legend to explain a check mark, so its consumer shows the record that it has read.
+    let is_read = mark.consumer == Node::Consumer && mark.work == Work::Processed;
+    let leader = diagram.scene.leader(mark.partition).filter(|_| is_read && diagram.is_compact);
+    let cell = leader.and_then(|lane| lane.cells.iter().find(|cell| cell.offset == mark.offset));
+    let shapes = match cell.and_then(|cell| records::name(&cell.name, own, Style::Healthy)) {
+        Some(name) => vec![rect([Style::Tile, Style::Healthy], own, 4), name],
+        None => shapes(&mark.work, own),
+    };
     Shape::group(mark.offset, class([Style::Slide, Style::Consumer]), (place.x, place.y), shapes)
 }
 

@@ -2,7 +2,7 @@
 //!
 //! Records stand in the order of writing. Each is above its offset, or above the log end until it has one, and moves to the
 //! right if an earlier record has that column. Above a ruler of offsets, they stand in the order of their offsets, and a record
-//! that failed without one, or whose offset another record has taken, stands last.
+//! that failed without one, or whose offset another record has taken, stands last, unless it was acknowledged.
 //! A script leaves out a record that would stand above another one.
 
 use highwater_messages::traffic_number;
@@ -80,8 +80,14 @@ fn choose<'a>(
     let is_named_loss = |write: &WriteView| is_named_loss(diagram, write);
     let in_partition = || writes.records.iter().filter(|write| write.partition == column.partition);
     let taken = in_partition().find(|write| is_named_loss(write)).and_then(|write| write.offset);
-    let records =
-        || in_partition().filter(|it| taken.is_none() || it.offset != taken || is_named_loss(it));
+    // The producer's status names such a loss. In the last place, it would seem to have been written last.
+    let is_overtaken = |it: &WriteView| {
+        !diagram.is_compact && it.is_lost && !is_named_loss(it) && is_replaced(diagram, it)
+    };
+    let has_place = |it: &&WriteView| {
+        (taken.is_none() || it.offset != taken || is_named_loss(it)) && !is_overtaken(it)
+    };
+    let records = || in_partition().filter(has_place);
     let own_column =
         |write: &WriteView| edges.binary_search(&column.window.cell_x(write.offset?)?).ok();
     let log_end = diagram.scene.log_end(column.partition);
@@ -121,8 +127,8 @@ fn choose<'a>(
     };
     let drawn = records().filter(|write| own_column(write).is_some() && !is_omitted(write));
 
-    let subject =
-        status::subject(diagram, writes).filter(|write| write.partition == column.partition);
+    let subject = status::subject(diagram, writes)
+        .filter(|it| it.partition == column.partition && !is_overtaken(it));
     let needed =
         [subject, held().next(), failed.clone().next(), drawn.clone().find(|write| write.is_lost)];
     let mut claims: Vec<Claim<'a>> = Vec::new();

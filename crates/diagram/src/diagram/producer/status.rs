@@ -32,16 +32,11 @@ impl Status {
     }
 }
 
-/// The tone of a state, given that of a failure.
-pub(super) fn tone(state: WriteState, failure: Style) -> Style {
+pub(super) fn tone(state: WriteState) -> Style {
     match state {
         WriteState::Acked => Style::Healthy,
         WriteState::Sent => Style::None,
-        WriteState::Failed | WriteState::Unknown => failure,
-        WriteState::Buffered
-        | WriteState::Waiting
-        | WriteState::Retrying
-        | WriteState::Rejected => Style::Stalled,
+        _ => Style::Stalled,
     }
 }
 
@@ -76,7 +71,7 @@ pub(super) fn subject<'a>(diagram: &Diagram<'_>, writes: &'a Writes) -> Option<&
 pub(super) fn summary(diagram: &Diagram<'_>, writes: &Writes) -> Option<Status> {
     let lang = diagram.locale.lang;
     if diagram.applications.is_some_and(|snapshot| snapshot.producer_is_up == Some(false)) {
-        return Some(Status::new(Term::Down.text(lang), diagram.outage_tone()));
+        return Some(Status::new(Term::Down.text(lang), Style::Bad));
     }
     let Some(write) = subject(diagram, writes) else {
         return diagram
@@ -89,7 +84,7 @@ pub(super) fn summary(diagram: &Diagram<'_>, writes: &Writes) -> Option<Status> 
     if writes.is_slowed && writes.held_bytes > 0 && !diagram.marks(write) {
         return Some(Status::new(capacity::waiting(lang, writes.held_amount()), Style::Stalled));
     }
-    let tone = tone(write.state, diagram.outage_tone());
+    let tone = tone(write.state);
     let mut words = state_words(write.state, lang);
     match write.state {
         WriteState::Waiting | WriteState::Buffered if writes.held > 1 && !diagram.marks(write) => {
@@ -126,10 +121,7 @@ pub(super) fn of_buffer(diagram: &Diagram<'_>, writes: &Writes) -> Option<Status
         }
     };
     let blocks = capacity::lane_blocks(lang);
-    Some(Status {
-        wordings: vec![format!("{reason}: {blocks}"), blocks],
-        tone: diagram.outage_tone(),
-    })
+    Some(Status { wordings: vec![format!("{reason}: {blocks}"), blocks], tone: Style::Stalled })
 }
 
 /// The number of the waiting records that have no place in the lane.
@@ -166,7 +158,7 @@ pub(super) fn notes(diagram: &Diagram<'_>, writes: &Writes) -> Vec<Status> {
     let mut notes = Vec::new();
     if let Some(error) = diagram.producer_error() {
         let name = error.name.map_or_else(|| picture::no_connection(lang), str::to_owned);
-        notes.push(Status::new(name, diagram.outage_tone()));
+        notes.push(Status::new(name, Style::Stalled));
         let limit = error.retry.filter(|_| !diagram.is_compact);
         notes.extend(
             limit.map(|limit| Status { wordings: retrying(limit, lang), tone: Style::None }),
@@ -192,7 +184,7 @@ pub(super) fn notes(diagram: &Diagram<'_>, writes: &Writes) -> Vec<Status> {
     // After a note about a loss, they would seem to belong to the lost record.
     let write = subject(diagram, writes).filter(|write| notes.is_empty() || write.is_lost);
     if let Some(write) = write.filter(|_| shows_write_details(diagram)) {
-        notes.extend(write.error.map(|name| Status::new(name.to_owned(), diagram.outage_tone())));
+        notes.extend(write.error.map(|name| Status::new(name.to_owned(), Style::Stalled)));
         notes.push(Status::new(acks_text(write, writes), Style::None));
     }
     if diagram.is_detailed {

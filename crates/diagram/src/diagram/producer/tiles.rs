@@ -20,7 +20,7 @@ const QUESTION_MARK: &str = "M# #m-2 -1a2 2 0 1 1 2 1m0 3h0";
 
 pub(super) fn record(diagram: &Diagram<'_>, write: &WriteView, place: Box4) -> Shape {
     let own = Box4 { x: 0, y: 0, ..place };
-    let known = status::tone(write.state, diagram.outage_tone());
+    let known = status::tone(write.state);
     let tone = if write.is_lost { Style::Lost } else { known };
     let mut shapes = vec![outline(write.state, tone, own)];
     shapes.extend(write.is_lost.then(|| records::slash(own, Style::Bad)));
@@ -37,7 +37,7 @@ pub(in crate::diagram) fn legend(
 ) -> impl Iterator<Item = (Vec<Shape>, String)> {
     use WriteState::{Acked, Failed, Rejected, Sent, Unknown, Waiting};
     [Waiting, Acked, Sent, Rejected, Failed, Unknown].into_iter().filter_map(move |state| {
-        let tone = status::tone(state, Style::Stalled);
+        let tone = status::tone(state);
         let shapes = [vec![outline(state, tone, area)], badge(state, tone, area)].concat();
         Some((
             shapes,

@@ -79,7 +79,8 @@ struct RenderOptions {
     theme: String,
     animated: bool,
     narrow: bool,
-    scene: usize,
+    /// Counted from 1. Without it, the scene on which a figure opens is drawn.
+    scene: Option<usize>,
     /// Whether the scenes are those that `scene=N` counts.
     by_events: bool,
     side: Option<usize>,
@@ -91,6 +92,7 @@ struct Picture<'a> {
     svg: String,
     title: &'a str,
     captions: Vec<String>,
+    scene: usize,
 }
 
 fn to_js(value: &impl Serialize) -> Result<JsValue, JsError> {
@@ -311,15 +313,16 @@ impl ParsedScenario {
         let count = take.scenes().len();
         let film = Film { figure: &figure, lang, theme, style: STYLE }
             .writer(Layout::narrow_if(options.narrow));
+        let scene = options.scene.unwrap_or_else(|| take.opening_scene() + 1);
         let svg = if options.animated {
             film.playing()
         } else {
-            let still = options.scene.checked_sub(1).and_then(|index| film.still(index));
+            let still = scene.checked_sub(1).and_then(|index| film.still(index));
             let name = if figure.has_moments() { "moment" } else { "scene" };
-            still.ok_or_else(|| out_of_range(name, options.scene, count))?
+            still.ok_or_else(|| out_of_range(name, scene, count))?
         };
         let captions = (0..count).map(|scene| take.text(scene, lang)).collect();
-        to_js(&Picture { svg, title: figure.title(lang), captions })
+        to_js(&Picture { svg, title: figure.title(lang), captions, scene })
     }
 
     /// The settings with which the library's pages play it.

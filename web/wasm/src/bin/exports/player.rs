@@ -265,7 +265,7 @@ impl Player {
     ) -> Result<JsValue, JsValue> {
         let ways = self.figure.flights((scene, step), PictureSize { width, height }, self.lang);
         let movements = ways.iter().map(|way| Movement {
-            svg: svg::element(&way.shape, &self.locale().ids),
+            svg: [&way.arrow, &way.shape].map(|it| svg::element(it, &self.locale().ids)).concat(),
             x: way.by.0,
             y: way.by.1,
         });

@@ -4,7 +4,7 @@ use highwater_assessment::assessment::ResultLine;
 use highwater_assessment::comparison::Comparison;
 use highwater_figure::{Figure, in_sentences, offered_values};
 use highwater_messages::playground::Text;
-use highwater_messages::{Label, Lang, assessment, decisions, figure};
+use highwater_messages::{Label, Lang, assessment, decisions, figure, moments};
 use highwater_scenario::settings::{Kind, Setting};
 use highwater_storyboard::label::Severity;
 use serde::Serialize;
@@ -18,6 +18,10 @@ pub(super) struct Outline<'a> {
     sides: Vec<String>,
     side: usize,
     scenes: Vec<Scene>,
+    /// The scene on which the figure opens.
+    opening: usize,
+    /// What the first scene says, for a reader who has not seen it.
+    start: String,
     /// The attribute that names one of these scenes.
     counter: &'static str,
     /// The settings that differ from the scenario's, as in a link.
@@ -104,6 +108,8 @@ impl Outline<'_> {
             scenes: (0..player.run().scenes().len())
                 .map(|index| Scene::of(player, index))
                 .collect(),
+            opening: player.run().opening_scene(),
+            start: moments::at_start(*lang, in_sentences(&player.run().text(0, *lang)).0),
             counter: if figure.has_moments() { "moment" } else { "scene" },
             settings: figure.current_settings().write(),
             before: figure.comparison().map(|it| it.written_before().write()),
