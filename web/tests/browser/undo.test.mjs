@@ -115,7 +115,10 @@ function press([first, second]) {
 const look = (page) => page.evaluate(() => {
   const find = (id) => document.querySelector(`[data-testid=${id}]`);
   const settings = new URL(find("script-edit").href).hash;
-  return { run: settings, picture: find("diagram").getAttribute("aria-label"), caption: (find("now").querySelector(".what") ?? find("result")).textContent.trim() };
+  // Until their result, two runs have only the sentences below their pictures.
+  const own = find("now").querySelector(".what") ?? find("result");
+  const caption = (own ? [own] : [find("before-sentence"), find("sentence")]).map((part) => part.textContent).join("").trim();
+  return { run: settings, picture: find("diagram").getAttribute("aria-label"), caption };
 });
 
 // crates/playground/tests/sequences.rs has longer sequences. This covers the way from the controls to the store.
