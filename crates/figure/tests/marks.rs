@@ -5,6 +5,7 @@ use highwater_diagram::diagram::{Diagram, Drawing, PictureSize};
 use highwater_diagram::draw::{Shape, Style};
 use highwater_diagram::exchange::Request;
 use highwater_diagram::layout::Box4;
+use highwater_engine::timeouts::Timeout;
 use highwater_figure::{Figure, Take};
 use highwater_messages::Lang;
 use highwater_scenario::{Settings, library};
@@ -76,11 +77,12 @@ fn missing_marks(diagram: &Diagram<'_>, drawing: &Drawing) -> Vec<String> {
         missing.push("a request is not drawn".to_owned());
     }
     // Where the name of a session's setting does not fit, the controller's line has it in words.
-    let names = |setting| [setting, "no heartbeat", "하트비트 없음"];
+    let is_in_words = |text: &str| text.contains("no heartbeat") || text.contains("하트비트 없음");
     if let Some(timeout) = diagram.timeout()
-        && !labels(drawing)
-            .iter()
-            .any(|(text, _)| names(timeout.setting).iter().any(|name| text.contains(name)))
+        && !labels(drawing).iter().any(|(text, _)| {
+            text.contains(timeout.setting)
+                || timeout.timeout == Timeout::BrokerSession && is_in_words(text)
+        })
     {
         missing.push(format!("{} is not drawn", timeout.setting));
     }

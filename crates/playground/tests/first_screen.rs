@@ -149,3 +149,15 @@ fn a_scenario_opens_on_records_and_plays() {
     assert!(store.is_playing() && drawn(&store).contains("b1"), "{}", drawn(&store));
     assert!(store.skipped_start().unwrap().contains("two partitions"));
 }
+
+#[test]
+fn a_crash_between_two_writes_does_not_clear_weaker_acks() {
+    for (setting, risk) in [("acks=1", "can lose a record"), ("acks=0", "can lose records")] {
+        let mut store = open("leader-crash?kafka=4.4", Motion::Full);
+        store.apply(set(setting));
+        store.apply(Intent::ToResult);
+        let lines = store.result_lines().unwrap().map(|line| line.sentence()).join(" ");
+        let said = store.runs().no_effect(En).unwrap_or(lines);
+        assert!(said.contains(risk) || said.contains("lost without an error"), "{said}");
+    }
+}

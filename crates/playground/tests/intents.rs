@@ -195,12 +195,12 @@ fn a_second_change_that_alters_nothing_says_so_and_the_steps_go_on_with_that_set
 }
 
 #[test]
-fn a_harmless_weaker_setting_gets_a_sentence_and_a_failure_that_shows_its_risk() {
+fn a_harmless_weaker_setting_gets_its_risk_and_a_failure_that_shows_it() {
     for (setting, risk, failure) in [
         ("acks=1", "a crash in mid-write", "crash-before-copy"),
-        ("rf=2", "outcome is the same", "first-two-disks-die"),
-        ("min=1", "outcome is the same", "one-copy-loses-power"),
-        ("unclean=on", "outcome is the same", "stale-and-empty-return"),
+        ("rf=2", "2 dead disks", "first-two-disks-die"),
+        ("min=1", "only one copy", "one-copy-loses-power"),
+        ("unclean=on", "an unclean election", "stale-and-empty-return"),
     ] {
         let mut store = open("slow-replication?kafka=4.4", [set(setting), Intent::SliderReleased]);
         store.apply(Intent::ToResult);

@@ -204,7 +204,7 @@ fn a_change_that_makes_no_difference_leads_to_a_failure_where_it_does() {
 fn the_line_below_a_control_follows_its_value() {
     let costs = |text| Costs::of(&failure("playground"), &settings(text), Lang::En);
     assert!(costs("rf=5").rf.contains("stored on 5 brokers"));
-    assert!(costs("rf=5&min=3").min_isr.contains("stop if 3 of its brokers"));
+    assert!(costs("rf=5&min=3").min_isr.contains("stop with 3 replicas down"));
     assert!(costs("min=3").min_isr.contains("even one of them"));
     // Since 3.7 the high watermark stops below the minimum.
     assert!(costs("acks=1").min_isr.contains("consumers have to wait"));

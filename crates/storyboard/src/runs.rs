@@ -151,12 +151,7 @@ impl Storyboard {
 
     /// Plays the run before unless it is known, selects a cluster, and judges the runs. A single run gets a result only
     /// if it `needs_result`.
-    pub fn update(
-        &mut self,
-        before: Option<Before>,
-        selected: Option<Site>,
-        mut needs_result: bool,
-    ) {
+    pub fn update(&mut self, before: Option<Before>, selected: Option<Site>, needs_result: bool) {
         self.play_before(before);
         self.show(selected);
         (self.change, self.result, self.moments, self.focus) = Default::default();
@@ -168,17 +163,17 @@ impl Storyboard {
                 run.extend_until(self.now.last().now());
                 self.now.extend_until(run.last().now());
             }
-            let change = self.change.insert(Rc::new(Change::new(run, &self.now)));
-            let is_alike = before.drawn == Drawn::IfDifferent
-                && self.now.is_live()
-                && change.comparison.not_comparable.is_none()
-                && !change.comparison.changes_outcome();
-            needs_result |= is_alike;
-            if before.needs_frames() && !is_alike {
-                self.result = RunResult::of_change(run, &self.now, Rc::clone(change)).map(Rc::new);
-            }
+            self.change = Some(Rc::new(Change::new(run, &self.now)));
         }
-        if needs_result && self.result.is_none() {
+        let ends_alike = self.ends_alike();
+        if let (Some(before), Some(change)) = (&self.before, &self.change)
+            && before.choice.needs_frames()
+            && !ends_alike
+        {
+            self.result =
+                RunResult::of_change(&before.run, &self.now, Rc::clone(change)).map(Rc::new);
+        }
+        if (needs_result || ends_alike) && self.result.is_none() {
             self.result = RunResult::of(&self.now).map(Rc::new);
         }
         self.judged_until = self.now.last().now();

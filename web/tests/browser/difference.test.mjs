@@ -126,15 +126,17 @@ test("a failure on a large cluster opens one partition, and the play controls st
 for (const [name, options] of [["a phone", PHONE], ["a laptop with Details", { query: { details: "1" } }]]) {
   test(`on ${name}, a large running cluster keeps its consumers, the opened partition and the play controls`, async (t) => {
     const { page } = await open(t, { ...options, hash: "playground?kafka=4.4" });
+    // On a phone, the settings follow a picture that is higher than the screen.
+    const inView = { withSettings: options !== PHONE };
     await reader.shape(page, { brokers: 6, partitions: 6, consumers: 4 });
     await click(page, "open-partition-3");
     await click(page, "power-3");
     await drawsOnly(page, 3);
     await shows(page, "diagram", /P0 P1|orders-0, orders-1/);
-    await assertInView(page, ["play"], "one partition");
+    await assertInView(page, ["play"], "one partition", inView);
     await click(page, "open-partitions");
     await page.locator("[data-testid=diagram][aria-label*=orders-3][aria-label*=orders-0]").waitFor();
-    await assertInView(page, ["play"], "all partitions");
+    await assertInView(page, ["play"], "all partitions", inView);
   });
 }
 

@@ -11,7 +11,7 @@ const { open } = useBrowser({ defaults: { path: "", lang: "en", width: 1366, hei
 
 const MAIN_PARTS = ["question", "diagram", "crash-leader", "rf", "min-isr", "unclean-on", "acks-all"];
 
-test("the first screen has at most 25 controls and 170 words, and More shows the rest", async (t) => {
+test("the first screen has at most 25 controls and 150 words, and More shows the rest", async (t) => {
   const { page } = await open(t);
   await page.getByTestId("summary").filter({ hasText: /\d+ of \d+/ }).waitFor();
   const { words, controls } = await page.locator(".page").evaluate((root) => {
@@ -24,7 +24,7 @@ test("the first screen has at most 25 controls and 170 words, and More shows the
     };
   });
   t.diagnostic(`${words} words, ${controls} controls`);
-  assert.ok(words > 50 && words <= 170 && controls <= 25, `${words} words, ${controls} controls`);
+  assert.ok(words > 50 && words <= 150 && controls <= 25, `${words} words, ${controls} controls`);
   await assertAccessible(page, "the first screen");
 
   const tools = page.getByTestId(/^(generation|detail|cluster|share|menu-0)$/).filter({ visible: true });
@@ -50,7 +50,9 @@ test("no picture or sentence of the playground scrolls inside the page", async (
     for (const hash of ["playground?kafka=4.4&rf=5", "first-two-disks-die?kafka=4.4&rf=5&before=kafka=4.4", "second-partition"]) {
       const { page, close } = await open(t, { width, height, hash });
       await reader.shown(page);
-      const scrolling = await page.locator(".figure, .figure div").evaluateAll((all) => (
+      const parts = page.locator(".figure, .figure div");
+      assert.ok(await parts.count() > 5);
+      const scrolling = await parts.evaluateAll((all) => (
         all.filter((it) => getComputedStyle(it).overflowY !== "visible" && it.scrollHeight > it.clientHeight + 1).map((it) => it.className)
       ));
       assert.deepEqual(scrolling, [], `${hash} at ${width} px`);

@@ -25,7 +25,7 @@ for (const [way, options, press] of [
     if (!options.touch) await reader.tabTo(page, "crash-leader");
     await press(page.getByTestId("crash-leader"));
     await press(page.getByTestId("to-result"));
-    await reader.assertInView(page, ["diagram", "result", "next", "play", "rf"], "the first result");
+    await reader.assertInView(page, ["diagram", "result", "next", "play"], "the first result");
     await assertAccessible(page, "the first result");
     for (const [index, expected] of STEPS.entries()) {
       const number = index + 1;
@@ -43,7 +43,7 @@ for (const [way, options, press] of [
       for (const moment of moments) {
         await press(moment);
         await moment.and(page.locator("[aria-current]")).waitFor();
-        await reader.assertInView(page, ["before-diagram", "before-sentence", "diagram", "sentence", "play", "rf"], `step ${number}`);
+        await reader.assertInView(page, ["before-diagram", "before-sentence", "diagram", "sentence", "play"], `step ${number}`);
         sentences.add(await page.getByTestId("before-sentence").innerText());
       }
       assert.ok(moments.length >= 3 && sentences.size === moments.length, [...sentences].join("\n"));

@@ -189,10 +189,12 @@ export function hasVisibleFocus(page) {
   return comes(page, () => page.evaluate(isSeen));
 }
 
-/** Fails unless these are wholly on the screen, and no frame cuts them. */
-export async function assertInView(page, ids, state) {
+/** Fails unless these and the settings are wholly on the screen, and no frame cuts them. */
+export async function assertInView(page, ids, state, { withSettings = true } = {}) {
   await shown(page);
-  for (const id of ids) {
+  // A library scenario has its title in the place of the folded sliders.
+  const settings = (await page.getByTestId("unfold-settings").count()) ? "shown-title" : "rf";
+  for (const id of withSettings ? [settings, ...ids] : ids) {
     const share = await page.getByTestId(id).evaluate((element) => new Promise((resolve) => {
       new IntersectionObserver(([entry]) => resolve(entry.intersectionRatio)).observe(element);
     }));

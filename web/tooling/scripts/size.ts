@@ -71,7 +71,7 @@ const VISITS: Visit[] = [
   { name: "Learn's first part, every figure", path: "learn.html", budget: 1250, use: useFigures },
   { name: "scenario page", path: "ko/two-crashes.html", budget: 1200, use: useFigures },
   { name: "figure on another site", path: EMBEDDING_PAGE, budget: 1200, use: useFigures },
-  { name: "playground with its table", path: "index.html?details=1", budget: 1550, use: waitForTable },
+  { name: "playground with its table", path: "index.html?details=1", budget: 1520, use: waitForTable },
   { name: "a scenario, an answer and a search", path: "index.html?details=1#two-crashes", budget: 2900, use: askAndSearch, moduleCount: 2 },
   { name: "the playground and a picture of it", path: "index.html?details=1", budget: 2900, use: sharePicture, moduleCount: 2 },
   { name: "the editor and Share", path: "write.html", budget: 1400, use: share },

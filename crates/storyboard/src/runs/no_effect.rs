@@ -1,21 +1,29 @@
 //! Says why a changed setting decides nothing in a failure.
 
-use highwater_messages::{Lang, Locale, result as words};
+use highwater_messages::{Lang, Locale, assessment, result as words};
 use highwater_protocol::produce::Acks;
 
 use super::{Drawn, Storyboard};
 use crate::cause::{Cause, Question};
 
 impl Storyboard {
+    /// Whether traffic fares alike in both runs, and the run before is to be drawn only if it does not.
+    pub(super) fn ends_alike(&self) -> bool {
+        self.now.is_live()
+            && self.before.as_ref().is_some_and(|it| it.choice.drawn == Drawn::IfDifferent)
+            && self.change.as_ref().is_some_and(|change| {
+                change.comparison.not_comparable.is_none() && !change.comparison.changes_outcome()
+            })
+    }
+
     /// Whether the run before is left out because the failure ends alike in both.
     #[must_use]
     pub fn has_no_effect(&self) -> bool {
-        self.change.is_some()
-            && self.result().is_some_and(|result| result.before().is_none())
-            && self.before.as_ref().is_some_and(|it| it.choice.drawn == Drawn::IfDifferent)
+        let has_one_picture = self.result().is_some_and(|result| result.before().is_none());
+        has_one_picture && self.ends_alike()
     }
 
-    /// That the last change decides nothing here, and why.
+    /// That the last change decides nothing here, why, and what a weaker setting risks all the same.
     #[must_use]
     pub fn no_effect(&self, lang: Lang) -> Option<String> {
         let (change, result) = self.change().zip(self.result()).filter(|_| self.has_no_effect())?;
@@ -33,6 +41,9 @@ impl Storyboard {
             }
             _ => words::kept_either_way(lang),
         };
-        Some(format!("{} {reason}", words::decides_nothing(lang, &change.settings(lang)[1])))
+        let same = words::decides_nothing(lang, &change.settings(lang)[1]);
+        let risks = assessment::join(lang, comparison.risks().into_iter().map(|it| it.text(lang)));
+        let risk = (!risks.is_empty()).then(|| format!(" {} {risks}.", assessment::risk(lang)));
+        Some(format!("{same} {reason}{}", risk.unwrap_or_default()))
     }
 }
