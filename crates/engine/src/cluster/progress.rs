@@ -1,6 +1,6 @@
 //! How far copies and log recoveries have come. Read only.
 
-use highwater_protocol::bandwidth::{self, LimitedBy};
+use highwater_protocol::bandwidth::{self, Flow, LimitedBy};
 use highwater_protocol::lag::Millis;
 use highwater_protocol::leader::Leadership;
 use highwater_protocol::leader::effective_min_isr;
@@ -28,6 +28,17 @@ impl Cluster {
 
     pub(super) fn backlog_of(&self, transfer: &Transfer) -> u64 {
         self.bytes_behind(transfer.flow.leader, transfer.flow.follower, transfer.partition)
+    }
+
+    /// The backlog, but at most `most`, which takes less time for a follower that is far behind.
+    pub(super) fn backlog_up_to(&self, transfer: &Transfer, most: u64) -> u64 {
+        let Transfer { partition, flow: Flow { leader, follower, .. }, .. } = *transfer;
+        let most = most.min(self.hosts.log_size(leader, partition));
+        self.missing_bytes_up_to(leader, follower, partition, most as i64).max(0) as u64
+    }
+
+    fn backlog_exceeds(&self, transfer: &Transfer, bytes: u64) -> bool {
+        self.backlog_up_to(transfer, bytes.saturating_add(1)) > bytes
     }
 
     fn bytes_behind(&self, leader: BrokerId, follower: BrokerId, partition: PartitionId) -> u64 {
@@ -165,8 +176,10 @@ impl Cluster {
         self.hosts.storage.transfer(follower, partition).is_some_and(|it| {
             it.flow.is_in_sync
                 && it.flow.is_behind
-                && self.backlog_of(it)
-                    > bandwidth::bytes_in(it.share.rate, self.config.timings.request_timeout)
+                && self.backlog_exceeds(
+                    it,
+                    bandwidth::bytes_in(it.share.rate, self.config.timings.request_timeout),
+                )
         })
     }
 
@@ -197,7 +210,7 @@ impl Cluster {
         let gains = |it: &Transfer| {
             !it.flow.is_in_sync
                 && it.share.rate > it.flow.write_rate
-                && self.backlog_of(it) > storage.tolerance(it.partition)
+                && self.backlog_exceeds(it, storage.tolerance(it.partition))
         };
         storage.transfers.iter().any(gains)
             || storage.recoveries.keys().any(|id| self.log_recovery_left(*id).is_some())

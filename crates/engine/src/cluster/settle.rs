@@ -66,9 +66,7 @@ impl Cluster {
 
     /// Reports the `acks=0` batches whose request was refused or dropped. Their producer is never told.
     pub(crate) fn check_unappended(&mut self, out: &mut Vec<Event>) {
-        let unappended = self.checks.unappended.keys().copied();
-        let dropped: Vec<BatchId> = unappended.filter(|id| !self.has_request(*id)).collect();
-        for batch in dropped {
+        for batch in self.unappended_without_request() {
             let (checks, view) = self.watch();
             if let Some(verdict) = checks.request_dropped(batch, view) {
                 let latest = EventId(self.event_count() - 1);
@@ -77,11 +75,23 @@ impl Cluster {
         }
     }
 
-    /// Whether a batch's produce request is in flight, held back by a cut link, or waiting for a frozen broker.
-    fn has_request(&self, id: BatchId) -> bool {
+    /// The unappended batches whose produce request is not in flight, held back by a cut link, or waiting for a frozen broker.
+    fn unappended_without_request(&self) -> Vec<BatchId> {
+        let unappended = Vec::from_iter(self.checks.unappended.keys().copied());
+        let mut has_request = vec![false; unappended.len()];
         let frozen = self.backlog.values().flat_map(|waiting| &waiting.messages);
-        let mut messages = self.network.undelivered().chain(frozen);
-        messages.any(|sent| matches!(sent.message, Message::Produce { batch, .. } if batch == id))
+        for sent in self.network.undelivered().chain(frozen) {
+            if let Message::Produce { batch, .. } = sent.message
+                && let Ok(index) = unappended.binary_search(&batch)
+            {
+                has_request[index] = true;
+            }
+        }
+        unappended
+            .into_iter()
+            .zip(has_request)
+            .filter_map(|(id, has)| (!has).then_some(id))
+            .collect()
     }
 
     /// Once all is said that belongs to a change of a log, the logs are compared.

@@ -94,7 +94,7 @@ impl Cluster {
     }
 
     /// The same, but at most `most`. A follower that is far behind then costs no more time than one that keeps up.
-    fn missing_bytes_up_to(
+    pub(super) fn missing_bytes_up_to(
         &self,
         leader: BrokerId,
         follower: BrokerId,
@@ -344,12 +344,8 @@ impl Cluster {
             return 0;
         }
         let copies = || fetched().filter(saturates);
-        let size = self
-            .config()
-            .broker_settings
-            .fetch_sizes
-            .response(copies().count() as u64)
-            .min(copies().map(|it| self.backlog_of(it)).sum());
+        let most = self.config().broker_settings.fetch_sizes.response(copies().count() as u64);
+        let size = most.min(copies().map(|it| self.backlog_up_to(it, most)).sum());
         time_for(size, copies().map(|it| it.share.rate).sum()).unwrap_or(0).min(RESPONSE_DELAY_MAX)
     }
 }
