@@ -1,5 +1,6 @@
 // Synchronous calls into the module. `load` or `loadSync` must have run first.
 
+import { fromBase64 } from "@exodus/bytes/base64.js";
 import { catalogs, scenarios, wasm } from "package:data";
 import init, { compareFailures, initSync, installCatalog, ParsedScenario, playgroundScenarios, stress as runStress } from "wasm:api";
 
@@ -15,7 +16,7 @@ export { checkControls, cleanText } from "wasm:api";
 
 let isLoaded = false;
 
-const compressedModule = () => Uint8Array.from(atob(wasm), (character) => character.charCodeAt(0));
+const compressedModule = () => fromBase64(wasm);
 
 function installCatalogs(): void {
   for (const [lang, catalog] of Object.entries(catalogs)) installCatalog(lang, catalog);

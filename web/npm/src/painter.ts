@@ -7,8 +7,15 @@ import type { Painter } from "../../publish/note/with-pictures.ts";
 
 const FONTS = ["Regular", "SemiBold"].map((weight) => fileURLToPath(new URL(`../fonts/Pretendard-${weight}.otf`, import.meta.url)));
 
-/** An overlay has only what moves, on top of the last full frame. */
-const stacked = (background: string, overlay: string) => background.replace(/<\/svg>\s*$/, () => `${overlay}</svg>`);
+/** An overlay has only what moves, on top of the last full frame. Its colours are premultiplied by their alpha. */
+function stacked(background: Uint8ClampedArray, overlay: Uint8Array): Uint8ClampedArray<ArrayBuffer> {
+  const pixels = background.slice();
+  for (let alpha = 3; alpha < pixels.length; alpha += 4) {
+    if (overlay[alpha] === 0) continue;
+    for (let at = alpha - 3; at < alpha; at += 1) pixels[at] = overlay[at] + pixels[at] * (1 - overlay[alpha] / 255);
+  }
+  return pixels;
+}
 
 export async function createPainter(isNarrow: boolean): Promise<Painter> {
   const { renderAsync } = await import("@resvg/resvg-js").catch((cause: unknown) => {
@@ -22,11 +29,11 @@ export async function createPainter(isNarrow: boolean): Promise<Painter> {
       const frames = player.frames("light", isNarrow);
       if (!Array.isArray(frames)) return undefined;
       const writer = new GifWriter();
-      let background = "";
+      let background = new Uint8ClampedArray();
       for (const { svg, overlay, durationMs } of frames) {
-        if (!overlay) background = svg;
-        const { pixels, width, height } = await draw(overlay ? stacked(background, svg) : svg, isNarrow ? 2 : 1);
-        writer.add({ data: new Uint8ClampedArray(pixels), width, height }, durationMs);
+        const { pixels, width, height } = await draw(svg, isNarrow ? 2 : 1);
+        if (!overlay) background = new Uint8ClampedArray(pixels);
+        writer.add({ data: overlay ? stacked(background, pixels) : background, width, height }, durationMs);
       }
       return new Uint8Array(await writer.finish().arrayBuffer());
     },

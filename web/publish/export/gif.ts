@@ -27,11 +27,13 @@ export class GifWriter {
 
   add({ data, width, height }: Pick<ImageData, "data" | "width" | "height">, durationMs: number): void {
     const pixels = new Uint32Array(data.buffer);
+    // No opaque pixel is 0.
+    const previous = this.previous ?? new Uint32Array(pixels.length);
     const changed: number[] = [];
     for (let at = 0; at < pixels.length; at += 1) {
-      if (pixels[at] !== this.previous?.[at]) changed.push(at);
+      if (pixels[at] !== previous[at]) changed.push(at);
     }
-    const colours = Uint32Array.from(changed, (at) => pixels[at]);
+    const colours = new Uint32Array(changed).map((at) => pixels[at]);
     const palette = choosePalette(colours);
     const nearest = new Map([...new Set(colours)].map((pixel) => [pixel, nearestColorIndex(palette, toRgb(pixel))]));
     const transparentIndex = palette.length;
