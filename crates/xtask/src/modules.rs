@@ -23,6 +23,8 @@ const WASM_OPT: &[&str] = &[
     // What these two remove compresses better than what they add.
     "--skip-pass=merge-similar-functions",
     "--skip-pass=memory-packing",
+    // Validation takes a quarter of the time, and whatever loads a module validates it again.
+    "--no-validation",
 ];
 
 /// What separates compiler flags in CARGO_ENCODED_RUSTFLAGS.

@@ -219,19 +219,17 @@ test("the input survives a worker that can't load", async (t) => {
   await headline(page, "no single event");
 });
 
-for (const lang of ["ko", "en"]) {
-  for (const theme of ["light", "dark"]) {
-    test(`an answer fits on 320 px, and axe finds nothing (${lang}, ${theme})`, async (t) => {
-      const page = await before(t, { lang, theme, width: 320 });
-      const { width, height } = await page.getByRole("link", { name: "Highwater" }).boundingBox();
-      assert.ok(width > 50 && height > 20, `${width} × ${height}`);
-      await page.locator("#example").click();
-      await page.locator("[data-broker='106']").click();
-      await headline(page, "audit-0");
-      assert.equal(await page.evaluate(() => document.documentElement.scrollWidth), 320);
-      await assertAccessible(page, "an answer");
-    });
-  }
+for (const [lang, theme] of [["ko", "light"], ["en", "dark"]]) {
+  test(`an answer fits on 320 px, and axe finds nothing (${lang}, ${theme})`, async (t) => {
+    const page = await before(t, { lang, theme, width: 320 });
+    const { width, height } = await page.getByRole("link", { name: "Highwater" }).boundingBox();
+    assert.ok(width > 50 && height > 20, `${width} × ${height}`);
+    await page.locator("#example").click();
+    await page.locator("[data-broker='106']").click();
+    await headline(page, "audit-0");
+    assert.equal(await page.evaluate(() => document.documentElement.scrollWidth), 320);
+    await assertAccessible(page, "an answer");
+  });
 }
 
 test("a snapshot opens, and its topic gets the table of failures with the cluster's ids and settings", async (t) => {

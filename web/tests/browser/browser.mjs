@@ -34,7 +34,8 @@ const CHROMIUM_FLAGS = [
   "--disable-sync",
   "--disable-software-rasterizer",
   // Most pages close before optimizing their code would pay off, so only much hotter WebAssembly is optimized, and no JavaScript.
-  "--js-flags=--wasm-tiering-budget=200000000 --no-maglev --no-turbofan",
+  // Without inlining, calls are not counted.
+  "--js-flags=--wasm-tiering-budget=200000000 --no-wasm-inlining --no-maglev --no-turbofan",
   // Replaces Playwright's list, of which the first three matter here. The other two prepare a frame or a process for each navigation.
   "--disable-features=AvoidUnnecessaryBeforeUnloadCheckSync,PaintHolding,ThirdPartyStoragePartitioning,RenderDocument,SpareRendererForSitePerProcess",
 ];

@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { execFileSync, spawn } from "node:child_process";
 import { once } from "node:events";
-import { mkdtempSync, readFileSync, rmSync } from "node:fs";
+import { cpSync, mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { test } from "node:test";
@@ -57,10 +57,10 @@ test("one address shows the progress, the preview and the site, and closes with 
 test("the preview has a working playground without the site generator", async (t) => {
   const folder = mkdtempSync(join(tmpdir(), "highwater-preview-"));
   t.after(() => rmSync(folder, { recursive: true }));
-  // The release's modules stand in for those that the command compiles.
+  // The release's modules and catalogs stand in for those that the command compiles.
   const modules = join(process.env.HIGHWATER_CLI, "../../modules/release");
   const options = { cwd: new URL("../..", import.meta.url), env: { ...process.env, HIGHWATER_STAGING: folder, HIGHWATER_MODULES: modules } };
-  execFileSync("cargo", ["run", "--quiet", "--package=highwater-catalog", "--", join(folder, "words")], options);
+  cpSync(join(DIST, "words"), join(folder, "words"), { recursive: true });
   execFileSync(process.execPath, ["node_modules/.bin/tsx", "tooling/build/preview.ts"], options);
   const headers = { "highwater-preview": "1" };
   const prepare = (page) => page.context().route("**/preview/**", (route) => {

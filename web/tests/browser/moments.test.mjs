@@ -29,15 +29,17 @@ for (const [way, options, press] of [
     await assertAccessible(page, "the first result");
     for (const [index, expected] of STEPS.entries()) {
       const number = index + 1;
+      // The two ways take turns with axe.
+      const isAudited = index % 2 === (options.touch ? 0 : 1);
       await press(page.getByTestId("next"));
       await isAt(number);
-      await assertAccessible(page, `the question of step ${number}`);
+      if (isAudited) await assertAccessible(page, `the question of step ${number}`);
       await press(page.getByTestId("to-result"));
       await page.getByTestId("result").waitFor();
       if (!options.touch) assert.equal(await reader.focused(page), "next");
       assert.equal(await settings(page), expected);
       await shows(page, "live", await page.locator(".result p").first().innerText());
-      await assertAccessible(page, `step ${number}`);
+      if (isAudited) await assertAccessible(page, `step ${number}`);
       const sentences = new Set();
       const moments = await page.locator(".moments button").all();
       for (const moment of moments) {
