@@ -26,6 +26,7 @@ const MODULES: &[(&str, &str)] = &[
     ("metadata", "Metadata"),
     ("mirror", "Pair"),
     ("moments", "Moment"),
+    ("my_app", "MyApp"),
     ("releases", "Release"),
     ("result", "Result"),
     ("snapshot", "Snapshot"),

@@ -11,6 +11,10 @@ pub fn write(answer: &Answer) -> String {
     Vec::from_iter(title.into_iter().chain(answer.blocks.iter().map(block))).join("\n\n") + "\n"
 }
 
+fn joined(blocks: &[Block], separator: &str) -> String {
+    Vec::from_iter(blocks.iter().map(block)).join(separator)
+}
+
 fn block(block: &Block) -> String {
     let row = |cells: Vec<String>| format!("| {} |", cells.join(" | "));
     match block {
@@ -25,6 +29,21 @@ fn block(block: &Block) -> String {
             let body = rows.iter().map(|row| row.cells.iter().map(line).collect());
             Vec::from_iter(head.into_iter().chain(body).map(row)).join("\n")
         }
+        Block::Heading(text) => format!("### {}", escaped(text)),
+        // An indented block can't be ended by its content.
+        Block::Code { text, .. } => {
+            Vec::from_iter(text.lines().map(|line| format!("    {line}"))).join("\n")
+        }
+        Block::Section { title, blocks, .. } => {
+            format!("**{}**: {}", escaped(title), joined(blocks, " "))
+        }
+        Block::Items(items) => {
+            let items = items
+                .iter()
+                .map(|item| format!("{} {}", line(&item.line), joined(&item.blocks, " ")));
+            Vec::from_iter(items).join("\n\n").trim_end().to_owned()
+        }
+        Block::Details { blocks, .. } => joined(blocks, "\n\n"),
         other => {
             escaped(&plain::write(&Answer { blocks: vec![other.clone()], ..Answer::default() }))
         }

@@ -44,6 +44,7 @@ catalogs!(
     "hosts/",
     "logs/",
     "menus/",
+    "my-app/",
     "picture/",
     "playground/",
     "producer/",
@@ -57,13 +58,14 @@ catalogs!(
 
 /// The English files that only My cluster, the command line and the site's build use. `cargo xtask tidy` keeps other pages from using them.
 pub(crate) fn cluster_files() -> impl Iterator<Item = &'static str> {
-    const NAMES: [&str; 8] = [
+    const NAMES: [&str; 9] = [
         "before/en.txt",
         "checks/en.txt",
         "cli/en.txt",
         "copies/en.txt",
         "files/en.txt",
         "logs/en.txt",
+        "my-app/en.txt",
         "site/en.txt",
         "snapshot/en.txt",
     ];

@@ -5,7 +5,7 @@ use textwrap::{Options, WordSplitter};
 
 /// The commands under each heading. Any other command is listed under "Other commands".
 const GROUPS: [(&str, &[&str]); 4] = [
-    ("Check a real cluster", &["before", "snapshot"]),
+    ("Check your own system", &["app", "before", "snapshot"]),
     ("Run scenarios", &["list", "run", "check", "svg"]),
     (
         "Compare settings and releases",

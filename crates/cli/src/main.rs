@@ -3,6 +3,7 @@
 //! It never decides a rule of Kafka and never changes what a scenario says; it reads, plays and
 //! prints. What each subcommand prints is made as a text first, so that all of it can be tested.
 
+mod app;
 mod args;
 mod ask;
 mod before;
@@ -95,6 +96,8 @@ enum Command {
     Svg(svg::SvgArgs),
     /// Check a real cluster before a restart or a change, and explain its logs
     Before(before::BeforeArgs),
+    /// Find out whether an application can lose or repeat a record, from its configuration
+    App(app::AppArgs),
     /// Read a running cluster into a file that `before` and the page can check
     Snapshot(snapshot::SnapshotArgs),
     /// Search for the fewest faults that violate a safety property
@@ -148,6 +151,7 @@ fn execute(command: &Command) -> Result<CommandResult, CommandResult> {
         Command::Compare(args) => compare::compare(args),
         Command::Upgrade(args) => upgrade::upgrade(args),
         Command::Svg(args) => svg::svg(args),
+        Command::App(args) => app::app(args),
         Command::Before(args) => before::before(args),
         Command::Snapshot(args) => snapshot::snapshot(args),
         Command::Explore(args) => explore::explore(args),

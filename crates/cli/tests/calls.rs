@@ -52,8 +52,7 @@ fn every_option_on_the_page_of_the_command_has_a_call() {
         |word: &&str| word.strip_prefix("--").is_some_and(|it| it.starts_with(char::is_alphabetic));
     let options: BTreeSet<&str> = words.filter(is_option).collect();
     assert!(options.len() > 30);
-    let of_cargo_or_examples =
-        ["--locked", "--profile", "--path", "--git", "--flag", "--min.insync.replicas"];
+    let of_cargo_or_examples = ["--locked", "--path", "--git", "--flag", "--min.insync.replicas"];
     let missing =
         Vec::from_iter(options.difference(&used).filter(|it| !of_cargo_or_examples.contains(it)));
     assert!(missing.is_empty(), "{missing:?}");

@@ -7,7 +7,8 @@ use crate::binary::{assert_fits, code, command, highwater};
 use crate::snapshot::replay;
 
 /// The files that the examples name.
-const FILES: [(&str, &str); 4] = [
+const FILES: [(&str, &str); 5] = [
+    ("application.yml", "spring.kafka.producer.acks: all\nspring.kafka.consumer.group-id: g\n"),
     ("my.hw", "scenario my\ncluster brokers=3 kafka=4.4\ntopic t rf=3\nproduce a\nuntil acked a\n"),
     ("topics.txt", include_str!("../../cluster-check/tests/transcripts/empty-broker/in0.txt")),
     ("quorum.txt", "LeaderId: 101\nCurrentVoters: [101,102,103]\nCurrentObservers: [1,2,3,4]\n"),
@@ -61,7 +62,7 @@ pub(crate) fn all_helps() -> Vec<(Vec<String>, String)> {
 #[test]
 fn commands_and_options_are_grouped() {
     let overview = help(&[]);
-    assert!(overview.contains("Check a real cluster:\n  before "), "{overview}");
+    assert!(overview.contains("Check your own system:\n  app "), "{overview}");
     for (heading, rows) in sections(&overview) {
         assert!(rows.len() <= 6, "{heading}");
     }

@@ -2,6 +2,7 @@
 
 mod advice;
 mod agreement;
+mod app;
 mod arguments;
 mod assessment;
 mod authoring;

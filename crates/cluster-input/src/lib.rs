@@ -6,6 +6,7 @@
 pub mod described;
 pub mod paste;
 pub mod snapshot;
+pub mod yaml;
 
 pub use described::{
     DescribedPartition, DescribedTopic, DescriptionError, Wanted, parse_description, parse_topics,

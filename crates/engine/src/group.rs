@@ -39,8 +39,10 @@ pub struct Poison {
     pub at: Option<Offset>,
     /// How often the work on it is tried again.
     pub retries: u32,
-    /// Whether it is put aside then, for somebody to look at. Otherwise nobody catches the error, and the consumer ends.
+    /// Whether it is put aside then, for somebody to look at.
     pub is_put_aside: bool,
+    /// Whether it is skipped otherwise. If it is not, nobody catches the error, and the consumer ends.
+    pub is_skipped: bool,
 }
 
 /// How a group is set up. Its consumers are alike.

@@ -164,18 +164,19 @@ public final class Member implements ConsumerRebalanceListener {
         tell();
     }
 
-    /** The work on a record has failed: it is tried again, then put aside, or else the application ends. */
+    /** The work on a record has failed: it is tried again, then put aside or skipped, or else the application ends. */
     private void fail(Task task) throws WorkFailed {
         task.failed++;
         task.begun = -1;
         if (task.failed <= Integer.parseInt(ways.get("retries"))) {
             return;
         }
-        if (!Boolean.parseBoolean(ways.get("aside"))) {
+        if (Boolean.parseBoolean(ways.get("aside"))) {
+            OUTSIDE.println("@aside " + task.partition + " " + task.record.offset() + " " + name(task.record));
+        } else if (!Boolean.parseBoolean(ways.get("skips"))) {
             throw new WorkFailed();
         }
         tasks.remove(task);
-        OUTSIDE.println("@aside " + task.partition + " " + task.record.offset() + " " + name(task.record));
     }
 
     private static String name(ConsumerRecord<String, String> record) {

@@ -104,6 +104,7 @@ impl MembersPlan {
             set("fails", &offset);
             set("retries", &group.poison.retries);
             set("aside", &group.poison.is_put_aside);
+            set("skips", &group.poison.is_skipped);
         }
         words
     }

@@ -79,7 +79,7 @@ pub use lang::Lang;
 pub use locale::Locale;
 pub use messages::{
     author, budget, checks, consumers, copies, decisions, glossary, logs, marks, menus, moments,
-    result, snapshot, tiers, tradeoffs,
+    my_app, result, snapshot, tiers, tradeoffs,
 };
 pub use record_label::{record_label, traffic_number};
 pub use tell::Sentence;

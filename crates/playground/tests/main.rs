@@ -1,6 +1,7 @@
 //! The crate's integration tests, in one binary.
 
 mod actions;
+mod application;
 mod assessment;
 mod axis;
 mod captions;

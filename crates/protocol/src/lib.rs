@@ -53,6 +53,8 @@ pub mod buffer;
 pub mod catch_up;
 pub mod client;
 #[doc(hidden)]
+pub mod client_config;
+#[doc(hidden)]
 pub mod client_library;
 pub mod compaction;
 #[doc(hidden)]

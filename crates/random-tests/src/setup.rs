@@ -342,7 +342,9 @@ impl Setup<'_> {
         }
         self.sometimes(2, "max.poll.interval.ms", &[30_000]);
         if self.sometimes(6, "fails", &[0, 2, 4]) {
-            self.sometimes(2, "retries", &[2]);
+            if self.sometimes(2, "retries", &[2]) {
+                self.add("skip-failed", true);
+            }
             self.set("dead-letter", &[true, false]);
         }
     }

@@ -2,6 +2,8 @@
 
 use std::sync::OnceLock;
 
+use highwater_engine::Command;
+use highwater_engine::group::GroupConfig;
 use highwater_protocol::control::RackId;
 
 use crate::model::Scenario;
@@ -67,6 +69,13 @@ impl Failure {
         "power-cut"
     );
 
+    /// The failures of a producer, which follow those if a setup configures its producer.
+    const OF_PRODUCER: &[Failure] = files!("ack-is-lost", "producer-crashes");
+
+    /// The same for a consumer group.
+    pub const OF_GROUP: &[Failure] =
+        files!("consumer-crashes", "consumer-is-deployed", "poll-is-late", "record-keeps-failing");
+
     /// The other failures that the page offers.
     pub const OTHERS: &[Failure] =
         files!("rolling-restart", "two-brokers-crash", "followers-lag", "maintenance-crash");
@@ -103,11 +112,34 @@ impl Failure {
             | "leader-crash"
             | "long-maintenance"
             | "slow-broker" => FailureClass::Everyday,
+            _ if self.is_of_application() => FailureClass::Everyday,
             _ => FailureClass::Disaster,
         }
     }
 
-    /// Every one of the playground's scenarios.
+    /// Whether it hits a producer or a consumer group.
+    #[must_use]
+    pub fn is_of_application(self) -> bool {
+        Failure::of_application().any(|failure| failure.name == self.name)
+    }
+
+    /// The failures of a producer and of a consumer group.
+    pub fn of_application() -> impl Iterator<Item = Failure> {
+        Failure::OF_PRODUCER.iter().chain(Failure::OF_GROUP).copied()
+    }
+
+    /// The failures in the table of a cluster: [`Failure::COMPARED`], and those of the clients that it configures.
+    #[must_use]
+    pub fn in_table(cluster: Option<&Scenario>) -> Vec<Failure> {
+        let of_client = |failures, is_configured: fn(&Scenario) -> bool| {
+            if cluster.is_some_and(is_configured) { failures } else { &[][..] }
+        };
+        let of_producer = of_client(Failure::OF_PRODUCER, Scenario::configures_producer);
+        [Failure::COMPARED, of_producer, of_client(Failure::OF_GROUP, Scenario::configures_group)]
+            .concat()
+    }
+
+    /// The scenarios that can be played on any cluster.
     pub fn all() -> impl Iterator<Item = Failure> {
         [&[Failure::NONE], Failure::COMPARED, Failure::OTHERS, Failure::OF_STEPS, Failure::UNLISTED]
             .concat()
@@ -117,7 +149,7 @@ impl Failure {
     /// The one with this name.
     #[must_use]
     pub fn named(name: &str) -> Option<Failure> {
-        Failure::all().find(|failure| failure.name == name)
+        Failure::all().chain(Failure::of_application()).find(|failure| failure.name == name)
     }
 
     /// Its file, which plays it on three brokers.
@@ -172,7 +204,30 @@ impl Failure {
                 }
             }
         }
+        if let Some(group) = &mut cluster.config.group {
+            // A record that fails is a fault, so it belongs to the failure.
+            group.poison.at = own.config.group.and_then(|group| group.poison.at);
+            if let Some(default) = own.config.group {
+                self.outlast_timeout(&mut own, &default, group);
+            }
+        }
         cluster.with_faults_of(&own)
+    }
+
+    /// The times in which a script outlasts a timeout of its own group outlast that of another group by as much.
+    fn outlast_timeout(self, script: &mut Scenario, own: &GroupConfig, other: &GroupConfig) {
+        let [own, other] = [own, other].map(|group| match self.name {
+            "poll-is-late" => group.max_poll_interval,
+            _ => group.session_timeout,
+        });
+        for statement in &mut script.script {
+            if let Action::Wait(time) | Action::Command(Command::SlowMember(_, time)) =
+                &mut statement.action
+                && *time > own
+            {
+                *time = *time - own + other;
+            }
+        }
     }
 }
 
@@ -186,7 +241,7 @@ pub fn install(read: impl Fn(&str) -> String) {
 
 /// The names of the playground's scenarios, in the order of the page.
 pub fn slugs() -> impl Iterator<Item = &'static str> {
-    Failure::all().map(|failure| failure.name)
+    Failure::all().chain(Failure::of_application()).map(|failure| failure.name)
 }
 
 /// The text of one of them.

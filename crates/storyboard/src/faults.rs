@@ -49,8 +49,14 @@ pub(crate) fn is_intervention(event: &Event, run: &Timeline) -> bool {
         | Fact::Flushed { .. }
         | Fact::LogRecoveryStarted { .. } => false,
         Fact::CopyDeleted { .. } => is_lost_disk(event, run),
-        ref fact => matches!(fact.category(), Category::Fault | Category::Operation),
+        ref fact => disturbs(fact),
     }
+}
+
+/// Whether a fact belongs to a fault or an operation. A record that can't be processed is a fault that no command causes.
+pub(crate) fn disturbs(fact: &Fact) -> bool {
+    matches!(fact.category(), Category::Fault | Category::Operation)
+        || matches!(fact, Fact::WorkFailed { times: 1, .. })
 }
 
 /// Whether a run has a fault or an operation after its set-up.

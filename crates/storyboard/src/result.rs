@@ -18,7 +18,7 @@ use highwater_assessment::assessment::{
 use highwater_assessment::changed::Change;
 use highwater_assessment::comparison::{Comparison, Length};
 use highwater_engine::pair::Clusters;
-use highwater_engine::{Category, Cluster, Fact, PartitionId};
+use highwater_engine::{Cluster, Fact, PartitionId};
 use highwater_messages::{Lang, Locale, result as words};
 use highwater_protocol::BrokerSet;
 use highwater_protocol::lag::Millis;
@@ -26,6 +26,7 @@ use highwater_protocol::version::Rule;
 use highwater_scenario::{FrameCause, Setup, Timeline};
 
 use crate::cause::{Cause, DecisionKind, Scope, main_measure, release};
+use crate::faults::disturbs;
 use crate::moments::script::has_authored_moments;
 use crate::{Subject, Which, same_partition, subject};
 pub use copies::CopiesResult;
@@ -296,9 +297,7 @@ fn start(runs: &[&Timeline], assessments: &[&Assessment]) -> Option<Option<Milli
         let first = |site| {
             let run = run.showing(site);
             let mut events = run.events().filter(|it| it.at > 0);
-            events
-                .find(|it| matches!(it.fact.category(), Category::Fault | Category::Operation))
-                .map(|it| it.at)
+            events.find(|it| disturbs(&it.fact)).map(|it| it.at)
         };
         failover.or(run.last_clusters().sites().iter().copied().filter_map(first).min())
     });

@@ -176,11 +176,11 @@ pub struct FailureResults<'a> {
 }
 
 impl<'a> FailureResults<'a> {
-    /// The scenarios that a column needs: the healthy run, then [`Failure::COMPARED`].
+    /// The scenarios that a column needs: the healthy run, then [`Failure::in_table`].
     #[must_use]
     pub fn scenarios(cluster: Option<&Scenario>) -> Vec<FailureScenario> {
-        let failures = [&Failure::NONE].into_iter().chain(Failure::COMPARED);
-        failures.flat_map(|failure| FailureScenario::rows(*failure, cluster)).collect()
+        let failures = [Failure::NONE].into_iter().chain(Failure::in_table(cluster));
+        failures.flat_map(|failure| FailureScenario::rows(failure, cluster)).collect()
     }
 
     /// Compares a column with another; `None` while `result` lacks a run.

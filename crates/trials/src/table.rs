@@ -133,8 +133,14 @@ impl<'a> Table<'a> {
         if all.iter().any(|failure| failure.id.zone.is_some()) {
             all.retain(|it| it.id.name != Failure::ZONE_LOST.name || it.id.zone.is_some());
         }
+        // The failure of a client needs that client in each column.
+        all.retain(|it| {
+            it.id.zone.is_some()
+                || columns.iter().all(|(_, column)| column.failure(&it.id).is_some())
+        });
         all.sort_shared_by_key(|failure| {
-            let place = Failure::COMPARED.iter().position(|it| it.name == failure.id.name);
+            let mut listed = Failure::COMPARED.iter().copied().chain(Failure::of_application());
+            let place = listed.position(|it| it.name == failure.id.name);
             (place, failure.id.zone.clone())
         });
         all.dedup_by_key(|failure| failure.id.clone());

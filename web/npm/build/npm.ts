@@ -52,15 +52,18 @@ function manifest(version: string): object {
 /** Provides the modules of src/modules.d.ts from what web/tooling/build/api.ts wrote. */
 export function engine(dist: string): Plugin {
   const texts = JSON.parse(readFileSync(join(dist, "api/texts.json"), "utf8")) as object;
-  const wasm = gzipSync(readFileSync(join(dist, "analysis_bg.wasm"))).toString("base64");
+  const compressed = (name: string) => gzipSync(readFileSync(join(dist, `${name}_bg.wasm`))).toString("base64");
+  const catalogs = Object.fromEntries(["en", "ko"].map((lang) => [lang, readFileSync(join(dist, `words/cluster-${lang}.txt`), "utf8")]));
   const modules = {
     "wasm:api": { contents: readFileSync(join(dist, "api/module.js")), loader: "js" },
-    "package:data": { contents: JSON.stringify({ ...texts, wasm }), loader: "json" },
+    "package:data": { contents: JSON.stringify({ ...texts, wasm: compressed("analysis") }), loader: "json" },
+    "wasm:application": { contents: readFileSync(join(dist, "api/cluster.js")), loader: "js" },
+    "package:application": { contents: JSON.stringify({ catalogs, wasm: compressed("cluster") }), loader: "json" },
   } as const;
   return {
     name: "engine",
     setup(bundler) {
-      bundler.onResolve({ filter: /^(wasm:api|package:data)$/ }, ({ path }) => ({ path, namespace: "engine" }));
+      bundler.onResolve({ filter: /^(wasm:(api|application)|package:(data|application))$/ }, ({ path }) => ({ path, namespace: "engine" }));
       bundler.onLoad({ filter: /./, namespace: "engine" }, ({ path }) => modules[path as keyof typeof modules]);
     },
   };
@@ -68,7 +71,7 @@ export function engine(dist: string): Plugin {
 
 /** `npm run typecheck` checks the sources; this only emits their declarations. */
 function writeTypes(folder: string): void {
-  for (const name of [...Object.values(EXPORTS), "error", "report", "settings", "types"]) {
+  for (const name of [...Object.values(EXPORTS), "application-types", "error", "report", "settings", "types"]) {
     const { outputText, diagnostics = [] } = ts.transpileDeclaration(readFileSync(source(name), "utf8"), { reportDiagnostics: true });
     if (diagnostics.length > 0) throw new Error(`${source(name)}: ${ts.flattenDiagnosticMessageText(diagnostics[0].messageText, "\n")}`);
     mkdirSync(dirname(join(folder, types(name))), { recursive: true });

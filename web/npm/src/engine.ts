@@ -5,6 +5,7 @@ import { catalogs, scenarios, wasm } from "package:data";
 import init, { compareFailures, initSync, installCatalog, ParsedScenario, playgroundScenarios, stress as runStress } from "wasm:api";
 
 import { ScenarioError } from "./error.ts";
+import { expand } from "./expand.ts";
 import { checkNames, ordinal, toQuery, wholeNumber } from "./options.ts";
 import { IN_LINK } from "./settings.ts";
 import type { FailuresReport, RunReport, StressReport, SweepReport } from "./report.ts";
@@ -16,8 +17,6 @@ export { checkControls, cleanText } from "wasm:api";
 
 let isLoaded = false;
 
-const compressedModule = () => fromBase64(wasm);
-
 function installCatalogs(): void {
   for (const [lang, catalog] of Object.entries(catalogs)) installCatalog(lang, catalog);
   isLoaded = true;
@@ -25,15 +24,14 @@ function installCatalogs(): void {
 
 export async function load(): Promise<void> {
   if (isLoaded) return;
-  const stream = new Blob([compressedModule()]).stream().pipeThrough(new DecompressionStream("gzip"));
-  await init({ module_or_path: await new Response(stream).arrayBuffer() });
+  await init({ module_or_path: await expand(wasm) });
   installCatalogs();
 }
 
 /** For markdown-it, which can't wait. The caller passes Node's function, so that browser bundles don't import it. */
 export function loadSync(gunzip: (bytes: Uint8Array) => BufferSource): void {
   if (isLoaded) return;
-  initSync({ module: gunzip(compressedModule()) });
+  initSync({ module: gunzip(fromBase64(wasm)) });
   installCatalogs();
 }
 

@@ -1,9 +1,11 @@
 // The engine API for Node and browsers. The first call loads the engine.
 
+import type { AppFile, AppOptions, AppReport } from "./application-types.ts";
 import type { FailuresReport, RunReport, StressReport, SweepReport } from "./report.ts";
 import type { Picture, Problem, RenderOptions, Scenario, Settings, StressOptions, SweepSettings } from "./types.ts";
 
 export { ScenarioError } from "./error.ts";
+export type * from "./application-types.ts";
 export type * from "./report.ts";
 export type * from "./types.ts";
 
@@ -48,6 +50,11 @@ export async function sweep(text: string, settings?: SweepSettings): Promise<Swe
 /** Runs every failure of the playground under these settings, beside replication factor 3, minimum 2 and `acks=all`. */
 export async function failures(settings?: Settings | string): Promise<FailuresReport> {
   return (await engine()).failures(settings);
+}
+
+/** Finds out whether an application can lose or repeat a record, from the texts of its configuration files. */
+export async function app(files: string | AppFile | (string | AppFile)[], options?: AppOptions): Promise<AppReport> {
+  return (await import("./application.ts")).app(files, options);
 }
 
 /** Runs the same random incidents at every position of `sweep`. It takes seconds, on the calling thread. */

@@ -31,6 +31,18 @@ declare module "wasm:api" {
   }
 }
 
+/** `web/wasm/src/bin/exports/application.rs`. */
+declare module "wasm:application" {
+  export default function init(options: { module_or_path: BufferSource }): Promise<unknown>;
+  export function installCatalog(lang: string, catalog: string): void;
+  export function checkApplication(files: [name: string, text: string][], settings: string, values: [name: string, value: string][], lang: string): string;
+}
+
+declare module "package:application" {
+  export const wasm: string;
+  export const catalogs: Record<string, string>;
+}
+
 declare module "package:data" {
   /** Gzip in base64. Every bundler can handle a string, while each has its own way to load a `.wasm` file. */
   export const wasm: string;

@@ -1,4 +1,4 @@
-// Writes api/, from which and the `analysis` module web/npm builds the npm package. No page loads it.
+// Writes api/, from which and the modules `analysis` and `cluster` web/npm builds the npm package. No page loads it.
 
 import { join } from "node:path";
 
@@ -13,8 +13,8 @@ export async function writeApi(buildId: string): Promise<void> {
   const { alias, define } = moduleTexts();
   await build({
     alias,
-    entryPoints: [join(staging, "analysis.js")],
-    outfile: join(staging, "api/module.js"),
+    entryPoints: { module: join(staging, "analysis.js"), cluster: join(staging, "cluster.js") },
+    outdir: join(staging, "api"),
     bundle: true,
     format: "esm",
     // Otherwise a user's bundler would look for the .wasm file that wasm-bindgen's script loads by default.

@@ -2,6 +2,7 @@
 //!
 //! A worker computes every verdict and sentence about the cluster. The input is sent nowhere, and only the tab's history keeps it.
 
+mod application;
 mod attachments;
 mod buttons;
 mod fields;
@@ -26,9 +27,15 @@ pub fn mount(lang: Lang, text: String, wants_example: bool) {
     }
 }
 
+/// The address that opens a link of the playground.
+#[must_use]
+pub fn link_href(link: &str, lang: Lang) -> String {
+    format!("./?lang={}#{link}", lang.tag())
+}
+
 /// The address that opens a scenario in the playground. Browsers don't send its fragment to the server.
 #[must_use]
 pub fn playground_href(scenario: &str, lang: Lang) -> String {
     let (slug, text) = (highwater_scenario::link::OWN_TEXT, js_sys::encode_uri_component(scenario));
-    format!("./?lang={}#{slug}?text={text}", lang.tag())
+    link_href(&format!("{slug}?text={text}"), lang)
 }

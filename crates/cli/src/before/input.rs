@@ -72,7 +72,7 @@ fn open(name: &str) -> Result<Box<dyn Source>, CommandResult> {
 }
 
 /// The whole text of such a file.
-pub(super) fn read(name: &str) -> Result<String, CommandResult> {
+pub(crate) fn read(name: &str) -> Result<String, CommandResult> {
     read_to_string(&*open(name)?)
         .map_err(|error| CommandResult::bad_input(format!("{name}: {error}")))
 }

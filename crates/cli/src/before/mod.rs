@@ -2,7 +2,7 @@
 
 mod args;
 mod files;
-mod input;
+pub(crate) mod input;
 mod json;
 mod screen;
 

@@ -45,6 +45,7 @@ use highwater_protocol::sorting::SharedSort;
 
 pub use error::Error;
 pub use options::{Options, Progress};
+pub use playground::TopicDurability;
 pub use report::*;
 pub use wording::absence_text;
 

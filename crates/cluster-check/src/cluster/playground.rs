@@ -23,7 +23,34 @@ pub(super) struct Topic {
     pub(super) scenario: Option<String>,
 }
 
+/// What decides how a topic keeps records. An unknown setting has the lowest value that it can have.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub struct TopicDurability {
+    pub name: String,
+    /// That of the partition with the fewest replicas.
+    pub rf: u8,
+    pub min_isr: u8,
+    pub is_min_isr_known: bool,
+    pub unclean: bool,
+}
+
 impl Analysis {
+    /// The topics by name, with the internal ones last.
+    #[must_use]
+    pub fn durabilities(&self) -> Vec<TopicDurability> {
+        let topics = self.topics_by_name().into_iter().map(|index| &self.model.topics[index]);
+        Vec::from_iter(topics.map(|topic| {
+            let counts = topic.partitions.iter().map(|it| it.replicas.len() - it.removing.len());
+            TopicDurability {
+                name: topic.name.clone(),
+                rf: counts.min().map_or(1, |count| count.min(MAX_BROKERS) as u8),
+                min_isr: topic.settings.min_isr[0],
+                is_min_isr_known: topic.settings.min_isr.len() == 1,
+                unclean: topic.settings.unclean[0],
+            }
+        }))
+    }
+
     /// The indices of the topics, with the internal ones last.
     pub(super) fn topics_by_name(&self) -> Vec<usize> {
         let topics = &self.model.topics;
@@ -35,7 +62,8 @@ impl Analysis {
     }
 
     /// The newest release of the likeliest generation, if possible with its default for ELR.
-    fn playground_version(&self) -> KafkaVersion {
+    #[must_use]
+    pub fn playground_version(&self) -> KafkaVersion {
         let (all, generation) = (&self.simulator.versions, self.generation());
         let is_default =
             |kafka: &&KafkaVersion| kafka.release().is_some_and(|it| it.generation() == generation);

@@ -213,6 +213,9 @@ impl Marks<'_> {
         let is_deleted =
             move |offset| log.is_some_and(|log| offset < log.start() || log.has_gap(offset));
         match *fact {
+            Fact::PutAside { member, offset, is_skipped: true, .. } => {
+                self.add(member, offset, Work::Skipped)
+            }
             Fact::PutAside { member, offset, .. } => self.add(member, offset, Work::DeadLetter),
             Fact::WorkFailed { member, offset, times, .. } => {
                 self.add(member, offset, Work::Failed(times));

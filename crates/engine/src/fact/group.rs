@@ -137,8 +137,9 @@ macro_rules! group {
         rule: Rule::Nobodys,
         because: past.caused(),
     }
-    /// A record on which the work fails was put aside, and the application goes on behind it.
-    PutAside { member: u8, partition: PartitionId, offset: Offset } => {
+    /// A record on which the work fails was put aside, and the application goes on behind it. One that
+    /// is skipped is not kept in a dead letter queue.
+    PutAside { member: u8, partition: PartitionId, offset: Offset, is_skipped: bool } => {
         name: "put-aside",
         category: Category::Processing,
         weight: Landmark,

@@ -79,6 +79,7 @@ macro_rules! fields {
 }
 
 fields! {
+    bool: is_on => Value::Switch(*is_on);
     u8: number => Value::Number((*number).into());
     u32: number => Value::Number((*number).into());
     u64: number => Value::Number(*number);

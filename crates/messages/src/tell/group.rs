@@ -76,6 +76,9 @@ pub(super) fn said(locale: &Locale, fact: &Fact) -> Sentence {
         Fact::GateOpened { topic } => sentence!(locale, AppGateOpened { topic }),
         Fact::WriteHeld { name } => sentence!(locale, AppWriteHeld { name }),
         Fact::EventRelayed { name, .. } => sentence!(locale, AppEventRelayed { name }),
+        Fact::PutAside { member, offset, is_skipped: true, .. } => {
+            sentence!(locale, SkippedAfterFailure { member, offset })
+        }
         Fact::PutAside { member, offset, .. } => sentence!(locale, PutAside { member, offset }),
         Fact::WorkDone { member, offset, times: 1, .. } => {
             Sentence::new(text!(locale, WorkDone { member, offset }), "")

@@ -221,7 +221,7 @@ fn facts(page: &mut Page) {
         F::GateOpened { .. } => [F::GateOpened { topic: "orders".into() }],
         F::WriteHeld { .. } => [F::WriteHeld { name: "a".into() }],
         F::EventRelayed { .. } => [F::EventRelayed { name: "a".into(), partition: P }],
-        F::PutAside { .. } => rounds(|i| F::PutAside { member: broker(i), partition: P, offset: o(i) }),
+        F::PutAside { .. } => rounds(|i| F::PutAside { member: broker(i), partition: P, offset: o(i), is_skipped: i % 2 == 1 }),
         F::PositionUnknown { .. } => rounds(|i| F::PositionUnknown { member: broker(i), partition: P, at: o(i) }),
         F::PositionReset { .. } => rounds(|i| F::PositionReset { member: broker(i), partition: P, from: o(i), to: o(i + 1) }),
         F::OffsetCommitted { .. } => rounds(|i| F::OffsetCommitted { member: broker(i), partition: P, offset: o(i) }),

@@ -37,6 +37,13 @@ impl KafkaVersion {
         self.release.map(|_| Release::ALL[usize::from(self.client)])
     }
 
+    /// Whether too many requests in flight keep the producer from starting even if `enable.idempotence` is not set.
+    /// Earlier producers turn idempotence off. Source: `ProducerConfig.postProcessAndValidateIdempotenceConfigs` (4.0).
+    #[must_use]
+    pub fn limits_requests_by_default(self) -> bool {
+        self.client_release() >= Some(Release(4, 0))
+    }
+
     /// The same brokers with the Java clients of a release, or with the newest that support them.
     #[must_use]
     pub fn with_client(self, client: Release) -> KafkaVersion {

@@ -24,6 +24,7 @@ pub(crate) fn is_at_least_once(
         && !is_compacted(cluster, config.topic)
         && !run.has_sought
         && config.commit() == CommitTime::After
+        && (config.poison.is_put_aside || !config.poison.is_skipped)
         && config.reset == LogEdge::Earliest
 }
 

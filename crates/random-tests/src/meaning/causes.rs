@@ -193,6 +193,7 @@ fn was_made(evidence: &Evidence<'_>, decision: &Decision) -> Option<bool> {
                 ProducerDecision::SourceDidNotWait => end.traffic().bytes_in_sources() == 0,
                 ProducerDecision::Blocked(time) => time == config.producer_buffer.max_block(),
                 ProducerDecision::Expired(time) => has_failed && Some(time) == timeout,
+                ProducerDecision::Crashed => has_failed && facts.any(|fact| *fact == Fact::ProducerCrashed),
                 ProducerDecision::NoneExpired(time) => !has_failed && Some(time) == timeout,
             }
         }

@@ -103,6 +103,7 @@ pub(super) fn was_made(
         GroupDecision::ExitedOnFailure(_) | GroupDecision::KeptRetrying(_) => {
             config.poison.at.is_some() && !at_end.has_applied(record?)
         }
+        GroupDecision::GaveUp(_) => config.poison.is_skipped && !at_end.has_applied(record?),
         GroupDecision::DeadLettered(_) => group.dead_letters().contains(&record?),
         GroupDecision::NoMembers | GroupDecision::SessionTimeoutRejected => group.members().all(|member| !member.is_up),
         GroupDecision::FrozenCoordinator(broker) => evidence.has(|fact| matches!(*fact, Fact::HostChanged { broker: frozen, action: HostAction::Freeze } if frozen == broker)),

@@ -71,6 +71,7 @@ fn holds(
         Statement::Rejects(isr) => has_isr(state, id, isr)? && isr.size < isr.minimum && of_write.any(is_rejection),
         Statement::RejectsAppended(isr) => has_isr(state, id, isr)? && isr.size < isr.minimum && of_write.any(is_rejection) && copies?.contains(state.leader(id)?),
         Statement::StillHeld => batch?.outcome == ProduceOutcome::Pending,
+        Statement::WrittenWithoutAck => batch?.outcome == ProduceOutcome::Pending && !copies?.is_empty(),
         Statement::SendsAgain => of_write.any(|fact| matches!(fact, Fact::ProduceSent { attempt: 2.., .. })),
         Statement::IsOn(brokers) => copies? == brokers,
         Statement::OnlyOnStopped(brokers) => copies? == brokers && !brokers.iter().any(|broker| state.has_process(broker)),

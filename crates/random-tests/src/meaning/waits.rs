@@ -158,7 +158,7 @@ impl ObservedWaits {
                 reader.reach(partition, to)
             }
             Fact::WorkDone { member, partition, offset, times: 1 }
-            | Fact::PutAside { member, partition, offset }
+            | Fact::PutAside { member, partition, offset, is_skipped: false }
                 if has(member) =>
             {
                 let (each, first) = (group.config().each, group.config().first);

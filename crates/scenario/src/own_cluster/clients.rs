@@ -1,9 +1,12 @@
 //! Fits a script to a cluster's partitions, producer and consumers.
 
+use highwater_engine::application::ApplicationCommand;
+use highwater_engine::group::GroupConfig;
 use highwater_engine::idempotence::Idempotence;
 use highwater_engine::traffic::{Partitioning, Producers, TrafficPlan};
 use highwater_engine::{Command, Node, PartitionId};
 
+use super::default_group;
 use crate::condition::{Claim, Condition, Polarity};
 use crate::format::template_source;
 use crate::model::{Scenario, Statement};
@@ -87,6 +90,7 @@ impl Scenario {
                         | Command::ConsumeInRack(..)
                         | Command::SetIdempotence(_)
                         | Command::Producer(_)
+                        | Command::Application(ApplicationCommand::SetSafeguard(..))
                 )
             );
             !it.is_user_action && (sets_up || starts_traffic(it))
@@ -150,6 +154,25 @@ impl Scenario {
             self.script.push(statement);
         }
         dropped
+    }
+
+    /// Whether its producer has other than the default `retries` or idempotence.
+    pub(crate) fn configures_producer(&self) -> bool {
+        let ProducerSetup { retries, idempotence, .. } = ProducerSetup::of(self);
+        retries.is_some() || idempotence.is_some()
+    }
+
+    /// Whether it has consumers that differ from those which the playground adds for several partitions.
+    pub(crate) fn configures_group(&self) -> bool {
+        let differs = |group: GroupConfig| {
+            group
+                != GroupConfig {
+                    consumers: group.consumers,
+                    offsets: group.offsets,
+                    ..default_group()
+                }
+        };
+        self.has_consumers() && self.config.group.is_some_and(differs)
     }
 
     fn has_consumers(&self) -> bool {

@@ -268,6 +268,7 @@ settings! {
     )).compared();
     GroupProtocol: group("group.protocol", Words(&["classic", "consumer"]), field!(Group.protocol)).compared();
     DeadLetter: group("dead-letter", Boolean, field!(Group.poison.is_put_aside)).compared();
+    SkipFailed: group("skip-failed", Boolean, field!(Group.poison.is_skipped));
     ProcessingTime: group("each", Kind::Micros, Field::Group(
         |group| Some((1_000 * group.each + u64::from(group.each_micros)).encode()),
         |group, micros| (group.each, group.each_micros) = ((micros / 1_000).into(), (micros % 1_000) as u16),

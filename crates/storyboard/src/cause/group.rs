@@ -46,6 +46,8 @@ pub enum GroupDecision {
     /// The consumer exited after its last attempt at the record.
     ExitedOnFailure(u8),
     DeadLettered(u8),
+    /// The consumer skipped the record after its last retry.
+    GaveUp(u8),
     KeptRetrying(u8),
     /// The consumer used auto-commit.
     DidNotBlock(u8),
@@ -130,9 +132,10 @@ impl GroupDecision {
             | Self::OffsetExpired
             | Self::ResetAfterDeletion => Question::Resume,
             Self::DeletedUnread => Question::Retention,
-            Self::ExitedOnFailure(_) | Self::KeptRetrying(_) | Self::DeadLettered(_) => {
-                Question::FailedRecord
-            }
+            Self::ExitedOnFailure(_)
+            | Self::KeptRetrying(_)
+            | Self::DeadLettered(_)
+            | Self::GaveUp(_) => Question::FailedRecord,
             Self::NoCoordinator
             | Self::OffsetsBelowMinimum(_)
             | Self::FrozenCoordinator(_)
@@ -185,6 +188,7 @@ impl GroupDecision {
             Self::DeletedUnread => words::deleted_unread(lang, record),
             Self::ExitedOnFailure(member) => words::exited_on_failure(lang, name(member), record),
             Self::DeadLettered(member) => words::dead_lettered(lang, name(member), record),
+            Self::GaveUp(member) => words::gave_up(lang, name(member), record),
             Self::ResetAfterDeletion => words::reset_after_deletion(lang),
             Self::KeptRetrying(member) => words::kept_retrying(lang, name(member), record),
             Self::Overloaded(member) => words::overloaded(lang, name(member)),

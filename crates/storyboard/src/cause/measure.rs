@@ -79,9 +79,9 @@ pub(super) fn of_run(run: &Timeline, measure: Measure, scope: Scope) -> Option<D
         Subject::PublishedEvent => retry::of_one_sided(run),
         Subject::Transaction => transaction::of_run(run, measure, partition),
         // Requests that time out on a healthy cluster fail only after their retries have been appended.
-        Subject::FailedWrite => {
-            outage::of_failed_write(run, measure).or_else(|| retry::of_duplicate(run))
-        }
+        Subject::FailedWrite => producer::of_crash(run, partition)
+            .or_else(|| outage::of_failed_write(run, measure))
+            .or_else(|| retry::of_duplicate(run)),
         Subject::Outage => outage::of_run(run, measure, partition).or_else(|| {
             (measure == Measure::WithoutReads).then(|| group::waits::of_obstacle(run, partition))?
         }),

@@ -1,4 +1,4 @@
-//! What one setting of the producer or its application has decided, in two runs that are otherwise alike.
+//! What the producer or its application has decided, mostly by one setting in two runs that are otherwise alike.
 
 use highwater_assessment::assessment::Measure;
 use highwater_engine::config::ClusterConfig;
@@ -28,14 +28,17 @@ pub enum ProducerDecision {
     /// Writes reached this `delivery.timeout.ms`.
     Expired(Millis),
     NoneExpired(Millis),
+    /// The producer crashed with writes that had no ack yet.
+    Crashed,
 }
 
 impl ProducerDecision {
     pub(super) fn question(self) -> Question {
         match self {
-            Self::LeftRetriesToProducer | Self::Expired(_) | Self::NoneExpired(_) => {
-                Question::Retry
-            }
+            Self::LeftRetriesToProducer
+            | Self::Expired(_)
+            | Self::NoneExpired(_)
+            | Self::Crashed => Question::Retry,
             _ => Question::Backpressure,
         }
     }
@@ -53,8 +56,17 @@ impl ProducerDecision {
             Self::Blocked(time) => words::blocked_up_to(lang, duration(lang, time)),
             Self::Expired(time) => words::writes_expired(lang, duration(lang, time)),
             Self::NoneExpired(time) => words::no_write_expired(lang, duration(lang, time)),
+            Self::Crashed => words::producer_crashed(lang),
         }
     }
+}
+
+/// The crash of the producer, if that is what made the first write fail.
+pub(super) fn of_crash(run: &Timeline, partition: PartitionId) -> Option<Decision> {
+    let position = first_failure(run)?;
+    let has_crashed = run.events_at(position).iter().any(|it| it.fact == Fact::ProducerCrashed);
+    let kind = DecisionKind::Producer(ProducerDecision::Crashed);
+    has_crashed.then(|| Decision::new(kind, partition, position))
 }
 
 /// The decisions of the better and the worse run, if a setting of the producer explains their difference in a measure.

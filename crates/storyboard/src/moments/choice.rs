@@ -179,6 +179,15 @@ fn faults(observers: &[Observer<'_>], whole: &Period) -> Vec<Candidate> {
     if events.iter().any(|(_, fault)| fault.is_some()) {
         events.retain(|(event, _)| !matches!(event.fact, Fact::Slowed { .. }));
     }
+    // A consumer's delay, its removal from the group and its return matter little beside its stops.
+    let stops =
+        events.iter().filter(|(it, _)| matches!(it.fact, Fact::MemberStopped { .. })).count()
+            / observers.len();
+    events.retain(|(event, _)| match event.fact {
+        Fact::MemberSlowed { .. } | Fact::MemberStarted { .. } => stops == 0,
+        Fact::MemberGone { .. } => stops <= 1,
+        _ => true,
+    });
     let mut groups: Vec<Candidate> = Vec::new();
     for (event, fault) in events {
         match groups.last_mut() {

@@ -303,7 +303,11 @@ fn whereabouts(write: &Write<'_>, state: &Cluster, period: &Period) -> Option<St
     }
     let holders = write.holders(state);
     let is_running = |id| state.broker(id).is_some_and(|broker| broker.has_process());
+    let is_cut_off = |id| state.is_cut(Node::Producer, Node::Broker(id));
     match write.outcome(state)? {
+        ProduceOutcome::Pending if holders.iter().any(is_cut_off) => {
+            Some(Statement::WrittenWithoutAck)
+        }
         ProduceOutcome::Pending => Some(Statement::StillHeld),
         ProduceOutcome::Refused(_) | ProduceOutcome::Unknown(_) => None,
         ProduceOutcome::Acked(_) if holders.is_empty() => {

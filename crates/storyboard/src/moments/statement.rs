@@ -25,6 +25,8 @@ pub enum Statement {
     RejectsAppended(IsrSize),
     /// The producer has no final response yet.
     StillHeld,
+    /// The same, although a broker that the producer can't reach has the record.
+    WrittenWithoutAck,
     SendsAgain,
     /// Exactly these brokers have the record.
     IsOn(BrokerSet),
@@ -144,6 +146,7 @@ impl Statement {
                 words::rejects_appended(lang, record, isr.size, isr.minimum)
             }
             Self::StillHeld => words::still_held(lang, record),
+            Self::WrittenWithoutAck => words::written_without_ack(lang, record),
             Self::SendsAgain => words::sends_again(lang, record),
             Self::IsOn(holders) if holders.len() == 1 => {
                 words::is_only_on(lang, record, locale.broker_names(holders))

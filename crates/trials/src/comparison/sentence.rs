@@ -5,7 +5,7 @@ use highwater_assessment::changed::long_differences;
 use highwater_assessment::comparison::Comparison;
 use highwater_messages::metadata;
 use highwater_messages::{Lang, assessment, capacity, result, tradeoffs as words};
-use highwater_scenario::failures::FailureClass;
+use highwater_scenario::failures::{Failure, FailureClass};
 use highwater_scenario::outcome::ByteOutcome;
 
 use super::{FailureResults, Row};
@@ -26,30 +26,35 @@ impl FailureResults<'_> {
         if is_overloaded(&self.healthy.cell) {
             return capacity::overloaded(lang);
         }
+        let is_of_client = |row: &Row<'_>| {
+            Failure::named(row.failure.id.name).is_some_and(Failure::is_of_application)
+        };
         let losing = || self.rows.iter().filter(|row| row.cell.harms_records());
         let everyday = losing().filter(|row| row.failure.class == FailureClass::Everyday).count();
         let counts = match (losing().count(), self.rows.len()) {
             (0, total) => words::no_losses(lang, total),
             (count, total) if everyday == 0 => words::losses(lang, count, total),
+            (count, total) if losing().any(is_of_client) => {
+                let everyday = words::everyday_losses_with_clients(lang, everyday);
+                format!("{} {everyday}", words::losses(lang, count, total))
+            }
             (count, total) => {
-                format!(
-                    "{} {}",
-                    words::losses(lang, count, total),
-                    words::everyday_losses(lang, everyday)
-                )
+                let everyday = words::everyday_losses(lang, everyday);
+                format!("{} {everyday}", words::losses(lang, count, total))
             }
         };
+        let of_one_broker = || {
+            self.rows
+                .iter()
+                .filter(|row| row.failure.class == FailureClass::Everyday && !is_of_client(row))
+        };
         // Otherwise a minimum that equals the replication factor would look best.
-        let failing = self.rows.iter().filter(|row| {
-            row.failure.class == FailureClass::Everyday && row.cell.outcome.rejected > 0
-        });
+        let failing = of_one_broker().filter(|row| row.cell.outcome.rejected > 0);
         let sentence = match failing.count() {
             0 => counts,
             count => format!("{counts} {}", result::everyday_writes_fail(lang, count)),
         };
-        let blocking = self.rows.iter().filter(|row| {
-            row.failure.class == FailureClass::Everyday && row.cell.blocks_mainly_reads()
-        });
+        let blocking = of_one_broker().filter(|row| row.cell.blocks_mainly_reads());
         let sentence = match blocking.count() {
             0 => sentence,
             count => format!("{sentence} {}", assessment::everyday_reads_stop(lang, count)),

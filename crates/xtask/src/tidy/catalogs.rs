@@ -4,17 +4,19 @@ use super::TidyFinding;
 use super::code::is_word;
 
 /// The modules of `highwater_messages` whose files `cluster_files` in `highwater_catalog` lists.
-const MODULES: [&str; 8] =
-    ["before", "checks", "cli", "copies", "files", "logs", "site", "snapshot"];
+const MODULES: [&str; 9] =
+    ["before", "checks", "cli", "copies", "files", "logs", "my_app", "site", "snapshot"];
 
 /// The code that has the whole catalog.
-const USERS: [&str; 7] = [
+const USERS: [&str; 9] = [
+    "crates/application/",
     "crates/cluster-check/",
     "crates/cli/",
     "crates/lab/",
     "crates/site-data/",
     "crates/snapshot/",
     "web/wasm/src/cluster",
+    "web/wasm/src/bin/exports/application.rs",
     "web/wasm/src/bin/exports/check.rs",
 ];
 

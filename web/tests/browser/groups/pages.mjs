@@ -1,5 +1,6 @@
 // The pages beside the playground.
 
+import "../application.test.mjs";
 import "../before.test.mjs";
 import "../explain.test.mjs";
 import "../finding.test.mjs";

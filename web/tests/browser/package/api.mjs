@@ -36,6 +36,15 @@ test("failures and stress give the native command's results", async () => {
   await assert.rejects(api.stress({ mix: { disk: 1 } }), /unknown option `disk`/);
 });
 
+test("app gives the native command's result", async () => {
+  const text = "spring.kafka.producer.acks=${ACKS}\nspring.kafka.consumer.group-id=g\n";
+  write("application.properties", text);
+  const report = await api.app({ name: "application.properties", text }, { rf: 2, set: { ACKS: "1" }, failedRecord: "stop", lang: "ko" });
+  assert.deepEqual(report, JSON.parse(nativeOutput("app application.properties --json --rf 2 --set ACKS=1 --failed-record stop --lang ko")));
+  assert.deepEqual([report.outcomes.lost.possible, (await api.app(text)).outcomes.lost.possible], [true, null]);
+  await assert.rejects(api.app("acks=1\nenable.idempotence=true"), /would not start/);
+});
+
 test("parse describes a scenario, or rejects it with the place of the error", async () => {
   assert.deepEqual((await api.parse(GOOD)).topics, [{ name: "orders", partitions: 1, rf: 3, minIsr: 2 }]);
   const error = await api.parse(MISSPELLED).catch((error) => error);

@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use highwater_messages::moments;
+use highwater_messages::{moments, result};
 use yew::prelude::*;
 
 use super::App;
@@ -139,7 +139,13 @@ impl App {
                     if !has_settings_first { { dials } }
                     if has_score { <Score ..moment() /> }
                     if is_calm {
-                        <div class="further"><Failures ..run() /><Summary ..run() /></div>
+                        <div class="further">
+                            <Failures ..run() />
+                            <Summary ..run() />
+                            if !embed {
+                                <a data-testid="my-application" href={format!("before.html?lang={}#application", store.lang.tag())}>{ result::my_application(store.lang) }</a>
+                            }
+                        </div>
                         if store.has_tools() { <Tools ..run() /> }
                     }
                     { self.drawer() }

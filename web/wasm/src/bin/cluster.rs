@@ -1,9 +1,10 @@
-//! The module of before.html and its worker.
+//! The module of before.html and its worker. The npm package loads it for `app`.
 
 use wasm_bindgen::prelude::{JsError, wasm_bindgen};
 
 /// What JavaScript calls.
 pub mod exports {
+    pub mod application;
     pub mod catalog;
     pub mod check;
 }

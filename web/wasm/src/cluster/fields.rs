@@ -5,7 +5,7 @@ use highwater_input::MAX_BYTES;
 use highwater_messages::{Lang, cluster as text, copies};
 use serde::{Deserialize, Serialize};
 
-use super::messages::{Attachment, Check, InputError};
+use super::messages::{ApplicationOptions, Attachment, Check, InputError};
 
 /// The planned change.
 #[derive(Clone, Copy, PartialEq, Default, Serialize, Deserialize)]
@@ -42,6 +42,8 @@ pub(super) struct Fields {
     /// The time with which a snapshot is compared, in place of the clock's.
     pub(super) now: String,
     pub(super) excluded_faults: Vec<String>,
+    #[serde(default)]
+    pub(super) application: ApplicationOptions,
 }
 
 impl Fields {
@@ -61,6 +63,10 @@ impl Fields {
             change,
             ..Fields::default()
         }
+    }
+
+    pub(super) fn with_text(text: &str) -> Fields {
+        Fields { text: text.to_owned(), ..Fields::default() }
     }
 
     pub(super) fn is_empty(&self) -> bool {
@@ -125,7 +131,8 @@ impl Fields {
         let clock = || js_sys::Date::new_0().to_iso_string().into();
         options.now = Some(specified(&self.now).map_or_else(clock, str::to_owned));
         options.down = down.to_vec();
-        Ok(Check { lang, text: self.text.clone(), attachments: self.attachments.clone(), options })
+        let (text, attachments) = (self.text.clone(), self.attachments.clone());
+        Ok(Check { lang, text, attachments, options, application: self.application.clone() })
     }
 
     fn node(&self, lang: Lang) -> Result<u32, InputError> {

@@ -5,7 +5,7 @@ use std::rc::Rc;
 use highwater_cluster_check::EventKind;
 use highwater_cluster_check::files::examples;
 use highwater_messages::playground::Text;
-use highwater_messages::{Lang, checks, cluster as text, copies, files, grouped};
+use highwater_messages::{Lang, checks, cluster as text, copies, files, grouped, my_app};
 use web_sys::{HtmlInputElement, HtmlSelectElement, HtmlTextAreaElement};
 use yew::prelude::*;
 
@@ -26,6 +26,8 @@ pub(super) struct FormProps {
     pub(super) invalid: Option<String>,
     /// The options apply only to topics.
     pub(super) has_options: bool,
+    /// The page is about an application, because of its address or its input.
+    pub(super) is_for_application: bool,
     /// A check is not known for lack of a rate or of the free space.
     pub(super) needs_rates: bool,
     pub(super) can_undo_example: bool,
@@ -53,13 +55,22 @@ pub(super) fn Form(props: &FormProps) -> Html {
         area.set_range_text("").ok()?;
         Some(Message::Pasted(area.value(), file))
     });
-    let example = Fields::example(fields.change);
+    let (title, intro, label, example) = if props.is_for_application {
+        (
+            my_app::question(lang),
+            my_app::intro(lang),
+            my_app::input(lang),
+            Fields::with_text(highwater_application::EXAMPLE),
+        )
+    } else {
+        (text::title(lang), text::intro(lang), text::input(lang), Fields::example(fields.change))
+    };
     html! {
         <form id="question" {onsubmit}>
-            <h1>{ text::title(lang) }</h1>
-            <p class="hint">{ text::intro(lang) }</p>
+            <h1>{ title }</h1>
+            <p class="hint">{ intro }</p>
             <div onpaste={move |event| _ = onpaste.emit(event)}>
-                { props.area("description", text::input(lang), &fields.text, |fields, value| fields.text = value) }
+                { props.area("description", label, &fields.text, |fields, value| fields.text = value) }
             </div>
             { props.attachments() }
             <div class="row">
@@ -73,8 +84,12 @@ pub(super) fn Form(props: &FormProps) -> Html {
                 }
                 <label class="button">{ text::open_files(lang) }<input type="file" class="out-of-sight" multiple=true {onchange} /></label>
             </div>
-            { props.other_examples() }
-            if props.has_options {
+            if !props.is_for_application {
+                { props.other_examples() }
+            }
+            if props.is_for_application {
+                { props.version() }
+            } else if props.has_options {
                 { props.change() }
                 { props.cluster() }
                 { props.more_options() }
@@ -97,10 +112,12 @@ impl FormProps {
         let oninput = self.edit(move |fields, event: InputEvent| {
             set(fields, event.target_unchecked_into::<HtmlTextAreaElement>().value())
         });
+        let placeholder =
+            if self.is_for_application { "application.yml" } else { "kafka-topics.sh --describe" };
         html! {
             <label class="field">
                 { label }
-                <textarea {id} rows="7" placeholder={(id == "description").then_some("kafka-topics.sh --describe")} value={value.to_owned()} {oninput} aria-invalid={self.invalid(id)}
+                <textarea {id} rows="7" placeholder={(id == "description").then_some(placeholder)} value={value.to_owned()} {oninput} aria-invalid={self.invalid(id)}
                     spellcheck="false" autocapitalize="off" autocomplete="off" />
             </label>
         }
@@ -168,14 +185,14 @@ impl FormProps {
 
     fn other_examples(&self) -> Html {
         let button = |label: fn(Lang) -> String, text: &'static str| {
-            let onclick = self.send.reform(move |_| {
-                Message::Example(Box::new(Fields { text: text.to_owned(), ..Fields::default() }))
-            });
+            let onclick =
+                self.send.reform(move |_| Message::Example(Box::new(Fields::with_text(text))));
             html! { <button type="button" class="link" {onclick}>{ label(self.lang) }</button> }
         };
         html! {
             <p class="examples hint">
                 { text::other_examples(self.lang) }
+                { button(my_app::example, highwater_application::EXAMPLE) }
                 { button(files::example_log, examples::LOG) }
                 { button(files::example_epochs, examples::EPOCHS) }
                 { button(files::example_high_watermarks, examples::HIGH_WATERMARKS) }
@@ -230,16 +247,26 @@ impl FormProps {
         }
     }
 
-    fn cluster(&self) -> Html {
-        let FormProps { lang, ref fields, .. } = *self;
+    fn version(&self) -> Html {
         let versions = VERSIONS.into_iter().flat_map(|(major, first, last)| {
             (first..=last).rev().map(move |minor| format!("{major}.{minor}"))
         });
         let versions = versions.map(|version| (version.clone(), version)).collect();
+        self.select(
+            "kafka",
+            text::version(self.lang),
+            versions,
+            &self.fields.kafka,
+            |fields, value| fields.kafka = value,
+        )
+    }
+
+    fn cluster(&self) -> Html {
+        let FormProps { lang, ref fields, .. } = *self;
         html! {
             <>
                 <div class="pair">
-                    { self.select("kafka", text::version(lang), versions, &fields.kafka, |fields, value| fields.kafka = value) }
+                    { self.version() }
                     { self.select("elr", "ELR".to_owned(), self.on_or_off(), &fields.elr, |fields, value| fields.elr = value) }
                 </div>
                 { self.input("racks", text::racks(lang), "1,2=a 3,4=b", &fields.racks, |fields, value| fields.racks = value) }
@@ -283,22 +310,23 @@ impl FormProps {
 }
 
 #[derive(Properties, PartialEq)]
-struct SelectProps {
-    id: &'static str,
-    value: String,
-    invalid: Option<&'static str>,
-    onchange: Callback<Event>,
-    options: Html,
+pub(super) struct SelectProps {
+    pub(super) id: AttrValue,
+    pub(super) value: String,
+    #[prop_or_default]
+    pub(super) invalid: Option<&'static str>,
+    pub(super) onchange: Callback<Event>,
+    pub(super) options: Html,
 }
 
 /// Browsers ignore the `selected` attribute of an option that the user has picked, so the value is set as a property.
 #[component]
-fn Select(props: &SelectProps) -> Html {
+pub(super) fn Select(props: &SelectProps) -> Html {
     let node = use_node_ref();
     use_effect_with((node.clone(), props.value.clone()), |(node, value)| {
         if let Some(select) = node.cast::<HtmlSelectElement>() {
             select.set_value(value);
         }
     });
-    html! { <select ref={node} id={props.id} onchange={&props.onchange} aria-invalid={props.invalid}>{ props.options.clone() }</select> }
+    html! { <select ref={node} id={&props.id} onchange={&props.onchange} aria-invalid={props.invalid}>{ props.options.clone() }</select> }
 }

@@ -1,6 +1,7 @@
 //! The messages between before.html and its worker.
 
-use highwater_cluster_check::cluster::{Options, Progress, Report};
+use highwater_application::Choice;
+use highwater_cluster_check::cluster::{Options, Progress, Report, Risk};
 use highwater_input::normalize;
 use highwater_input::stream::{BLOCK_BYTES, Source, Visit};
 use highwater_messages::Lang;
@@ -67,6 +68,34 @@ pub struct Check {
     pub attachments: Vec<Attachment>,
     /// The rest of the form.
     pub options: Options,
+    /// What applies if the input has an application's configuration.
+    pub application: ApplicationOptions,
+}
+
+/// The controls of the answer for an application.
+#[derive(Clone, PartialEq, Default, Serialize, Deserialize)]
+pub struct ApplicationOptions {
+    /// The topic's replication factor and minimum, once a slider has been moved.
+    pub sliders: Option<[u8; 2]>,
+    /// The values of questions and switches.
+    pub values: Vec<(String, String)>,
+}
+
+/// The answer for an application.
+#[derive(Clone, PartialEq, Serialize, Deserialize)]
+pub struct ApplicationAnswer {
+    /// Whether it can lose a record.
+    pub headline: String,
+    /// The worst thing that can happen.
+    pub risk: Risk,
+    /// The rows, the change and the settings, as HTML.
+    pub html: String,
+    /// The values of the sliders, unless the input describes the topic.
+    pub sliders: Option<[u8; 2]>,
+    /// What the files leave open.
+    pub questions: Vec<Choice>,
+    /// What is assumed.
+    pub switches: Vec<Choice>,
 }
 
 /// From the page to the worker.
@@ -111,6 +140,8 @@ pub struct Documents {
     pub explanation: Option<String>,
     /// The address of a scenario that shows the headline's finding.
     pub run: Option<String>,
+    /// The answer for an application's configuration.
+    pub application: Option<ApplicationAnswer>,
     /// The verdict, the checks and the worst findings, for a ticket or a chat.
     pub markdown: String,
 }

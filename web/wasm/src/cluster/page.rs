@@ -2,10 +2,12 @@
 
 mod result;
 
+use std::collections::BTreeSet;
 use std::rc::Rc;
 
 use gloo::file::ObjectUrl;
 use gloo::timers::callback::Timeout;
+use highwater_application::{Input, SWITCHES, kind_of};
 use highwater_cluster_check::cluster::{CheckName, CheckStatus, Progress, Report};
 use highwater_cluster_check::medium::Button;
 use highwater_messages::playground::Text;
@@ -17,7 +19,7 @@ use yew::prelude::*;
 use super::fields::{Change, Fields};
 use super::form::Form;
 use super::guide::Guide;
-use super::messages::{Documents, InputError, Request, Response};
+use super::messages::{ApplicationAnswer, Documents, InputError, Request, Response};
 use super::{attachments, buttons};
 use crate::components::SiteHeader;
 use crate::worker::Worker;
@@ -90,6 +92,9 @@ pub(super) struct Page {
     sections: Option<AttrValue>,
     /// The HTML of the explanation.
     explanation: Option<AttrValue>,
+    application: Option<Rc<ApplicationAnswer>>,
+    /// Whether the address asks for an application's answer.
+    asks_about_application: bool,
     /// The address of a scenario that shows the headline's finding.
     run: Option<AttrValue>,
     markdown: AttrValue,
@@ -124,6 +129,8 @@ impl Component for Page {
             report: None,
             sections: None,
             explanation: None,
+            application: None,
+            asks_about_application: prefs::fragment() == "application",
             run: None,
             markdown: AttrValue::default(),
             download: None,
@@ -135,7 +142,9 @@ impl Component for Page {
         if page.fields.is_empty() && !wants_example {
             page.worker().send(&Request::WarmUp(lang));
         }
-        page.send.emit(if wants_example {
+        page.send.emit(if wants_example && page.asks_about_application {
+            Message::Example(Box::new(Fields::with_text(highwater_application::EXAMPLE)))
+        } else if wants_example {
             Message::Example(Box::new(Fields::example(change)))
         } else {
             Message::Check
@@ -220,6 +229,9 @@ impl Component for Page {
             _ => None,
         };
         let has_options = self.report.is_some() || self.explanation.is_none();
+        let is_for_application = self.report.is_none()
+            && self.explanation.is_none()
+            && (self.application.is_some() || self.asks_about_application);
         let needs_rates = self.report.iter().flat_map(|report| &report.checks).any(|check| {
             check.status == CheckStatus::NotKnown
                 && matches!(check.name, CheckName::DiskSpace | CheckName::Throttles)
@@ -235,13 +247,13 @@ impl Component for Page {
             <>
                 <SiteHeader {lang} current={Text::NavCluster} on_language={send.reform(|_| Message::SwitchLanguage)} />
                 <main class="cluster" ondragover={|event: DragEvent| event.prevent_default()} ondrop={move |event| _ = ondrop.emit(event)}>
-                    <Form {lang} fields={&self.fields} {invalid} {has_options} {needs_rates} can_undo_example={self.replaced.is_some()} {send} />
+                    <Form {lang} fields={&self.fields} {invalid} {has_options} {is_for_application} {needs_rates} can_undo_example={self.replaced.is_some()} {send} />
                     <div id="result" onclick={move |event| _ = onclick.emit(event)}>
                         { self.status_line() }
-                        if self.report.is_some() || self.explanation.is_some() {
+                        if self.report.is_some() || self.explanation.is_some() || self.application.is_some() {
                             { self.answer() }
                         } else if !self.is_busy() {
-                            <Guide {lang} />
+                            <Guide {lang} {is_for_application} />
                         }
                     </div>
                 </main>
@@ -310,6 +322,18 @@ impl Page {
         let is_same_input =
             (&old.text, &old.attachments) == (&self.fields.text, &self.fields.attachments);
         self.is_example &= is_same_input;
+        if !is_same_input {
+            // A profile or a topic belongs to the former files. So do the switches, unless only a line was edited.
+            let lines = BTreeSet::from_iter(old.text.lines());
+            let is_edit = old.attachments == self.fields.attachments
+                && self.fields.text.lines().filter(|it| !lines.contains(it)).count() <= 1
+                && !self.fields.is_empty();
+            let is_switch = |name: &str| SWITCHES.iter().any(|switch| switch.name == name);
+            Rc::make_mut(&mut self.fields)
+                .application
+                .values
+                .retain(|(name, _)| is_edit && is_switch(name));
+        }
         if !is_same_input || old.racks != self.fields.racks {
             self.down.clear();
         }
@@ -344,8 +368,11 @@ impl Page {
     }
 
     /// Attachments are not kept, and neither is a form that has any, since the rest could pass for the whole input.
+    /// An application's configuration is not kept either, because it has passwords.
     fn keep_form(&self) {
-        prefs::keep_form(self.fields.attachments.is_empty().then_some(&*self.fields));
+        let is_kept = self.fields.attachments.is_empty()
+            && kind_of(Input { name: "", text: &self.fields.text }).is_none();
+        prefs::keep_form(is_kept.then_some(&*self.fields));
     }
 
     fn check(&mut self) {
@@ -384,6 +411,7 @@ impl Page {
     fn show(&mut self, documents: Documents) {
         self.sections = documents.report.map(AttrValue::from);
         self.explanation = documents.explanation.map(AttrValue::from);
+        self.application = documents.application.map(Rc::new);
         self.run = documents.run.map(AttrValue::from);
         self.markdown = documents.markdown.into();
     }

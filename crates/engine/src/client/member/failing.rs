@@ -1,4 +1,4 @@
-//! Work that fails, whoever does it: the application tries again, and then puts the record aside or ends.
+//! Work that fails, whoever does it: the application tries again, and then puts the record aside, skips it or ends.
 //!
 //! A record that was put aside counts as disposed of: what is behind it goes on, and may be committed. Where it is kept for
 //! somebody to look at (a dead letter topic) is not modelled.
@@ -47,7 +47,10 @@ impl GroupConsumer {
                 self.end_wait(&task, turn);
             }
             turn.ledger.outside.groups[self.group].dead_letters.push(task.record);
-            turn.fact(Fact::PutAside { member, partition, offset });
+            turn.fact(Fact::PutAside { member, partition, offset, is_skipped: false });
+        } else if poison.is_skipped {
+            self.work.remove(place);
+            turn.fact(Fact::PutAside { member, partition, offset, is_skipped: true });
         } else {
             self.abort(turn);
         }

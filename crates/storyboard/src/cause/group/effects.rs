@@ -111,7 +111,7 @@ fn explain(reading: &Reading<'_>, measure: Measure) -> Option<Decision> {
     match measure {
         Measure::Unprocessed => skipped(reading),
         Measure::Reprocessed => repeated(reading),
-        Measure::DeadLettered => dead_letter(reading),
+        Measure::DeadLettered => put_aside(reading),
         _ => reordered(reading),
     }
 }
@@ -171,11 +171,13 @@ pub(super) fn instead_of(
             spared.decided(discard, GroupDecision::DiscardedLate)
         }
         GroupDecision::DeadLettered(_) => exit(spared, spared.write.run.len()),
-        GroupDecision::ExitedOnFailure(_) => dead_letter(&Reading::of_record(
-            spared.write.run,
-            spared.group,
-            *spared.group.dead_letters().first()?,
-        )?),
+        GroupDecision::ExitedOnFailure(_) | GroupDecision::GaveUp(_) => {
+            put_aside(&Reading::of_record(
+                spared.write.run,
+                spared.group,
+                *spared.group.dead_letters().first()?,
+            )?)
+        }
         GroupDecision::WorkersSharedKey if keeps_key_order(spared.group) => {
             spared.decided(spared.processed(1)?, |_| GroupDecision::OneWorkerPerKey)
         }
@@ -189,7 +191,7 @@ pub(super) fn keeps_key_order(group: GroupStatus<'_>) -> bool {
 
 fn skipped(reading: &Reading<'_>) -> Option<Decision> {
     let (run, partition) = (reading.write.run, reading.write.batch.partition);
-    if let Some(decision) = early_commit(reading) {
+    if let Some(decision) = put_aside(reading).or_else(|| early_commit(reading)) {
         return Some(decision);
     }
     let reset = reading.find(&|fact| matches!(*fact, Fact::PositionReset { from, to, .. } if (from..to).contains(&reading.offset)));
@@ -322,10 +324,14 @@ pub(super) fn is_late_poll(fact: &Fact) -> bool {
     matches!(fact, Fact::MemberGone { why: MemberGone::PolledTooLate, .. })
 }
 
-fn dead_letter(reading: &Reading<'_>) -> Option<Decision> {
+fn put_aside(reading: &Reading<'_>) -> Option<Decision> {
     let event = reading
         .find(&|fact| matches!(*fact, Fact::PutAside { offset, .. } if offset == reading.offset))?;
-    reading.decided(event, GroupDecision::DeadLettered)
+    let is_skipped = matches!(event.1.fact, Fact::PutAside { is_skipped: true, .. });
+    reading.decided(
+        event,
+        if is_skipped { GroupDecision::GaveUp } else { GroupDecision::DeadLettered },
+    )
 }
 
 /// Why the last consumer that stopped before a position did so by itself.
@@ -341,7 +347,9 @@ pub(super) fn exit(reading: &Reading<'_>, until: usize) -> Option<Decision> {
     let poison = reading.group.config().poison;
     run.events_at(position).iter().find_map(|event| match event.fact {
         Fact::PositionUnknown { .. } => reading.decided((member, event), GroupDecision::NotReset),
-        Fact::WorkFailed { times, .. } if times > poison.retries && !poison.is_put_aside => {
+        Fact::WorkFailed { times, .. }
+            if times > poison.retries && !poison.is_put_aside && !poison.is_skipped =>
+        {
             about_failed_record(reading, event, GroupDecision::ExitedOnFailure)
         }
         _ => None,

@@ -81,6 +81,9 @@ fn entry(reading: &Reading<'_>, event: &Event, lang: Lang) -> Option<Entry> {
         Fact::WorkDone { times: 1, .. } => note(words::processes(lang, name), Tone::Success),
         Fact::WorkDone { .. } => note(words::processes_again(lang, name), Tone::Failure),
         Fact::WorkFailed { times: 1, .. } => note(words::fails_on(lang, name), Tone::Failure),
+        Fact::PutAside { is_skipped: true, .. } => {
+            note(words::gives_up_on(lang, name), Tone::Failure)
+        }
         Fact::PutAside { .. } => note(words::to_dead_letters(lang, name), Tone::Failure),
         Fact::DuplicateSkipped { .. } | Fact::ResultDiscarded { .. } => {
             note(words::discards(lang, name), Tone::Success)

@@ -114,6 +114,20 @@ pub(super) const LAYERS: &[(&str, &[&str])] = &[
         ],
     ),
     (
+        "highwater-application",
+        &[
+            "highwater-assessment",
+            "highwater-cluster-check",
+            "highwater-cluster-input",
+            "highwater-engine",
+            "highwater-input",
+            "highwater-messages",
+            "highwater-protocol",
+            "highwater-scenario",
+            "highwater-trials",
+        ],
+    ),
+    (
         "highwater-editor",
         &["highwater-assessment", "highwater-figure", "highwater-messages", "highwater-scenario"],
     ),
@@ -149,6 +163,7 @@ pub(super) const LAYERS: &[(&str, &[&str])] = &[
     (
         "highwater-cli",
         &[
+            "highwater-application",
             "highwater-args",
             "highwater-assessment",
             "highwater-cluster-check",
@@ -200,6 +215,7 @@ pub(super) const LAYERS: &[(&str, &[&str])] = &[
     (
         "highwater-web",
         &[
+            "highwater-application",
             "highwater-assessment",
             "highwater-cluster-check",
             "highwater-diagram",

@@ -1,5 +1,6 @@
 //! The service of before.html's worker: it analyzes the input, and renders the answer.
 
+use highwater_application::Report as ApplicationReport;
 use highwater_assessment::html;
 use highwater_cluster_check::cluster::{Analysis, Options, Progress, Report};
 use highwater_cluster_check::files::{Explanation, Input};
@@ -8,11 +9,15 @@ use highwater_cluster_check::markdown;
 use highwater_cluster_check::medium::{Medium, Page};
 use highwater_messages::{Lang, cluster as text, files, pack};
 use highwater_protocol::node_ids::NodeIds;
-use highwater_web::cluster::messages::{Answer, Check, Documents, InputError, Request, Response};
+use highwater_web::cluster::messages::{
+    Answer, ApplicationOptions, Check, Documents, InputError, Request, Response,
+};
 use highwater_web::cluster::{EXAMPLE, playground_href};
 use js_sys::Function;
 use serde_wasm_bindgen::{from_value, to_value};
 use wasm_bindgen::prelude::{JsValue, wasm_bindgen};
+
+use super::application;
 
 /// Enough copies of the example for the browser to optimize the readers.
 const WARM_UP_COPIES: usize = 500;
@@ -25,6 +30,7 @@ pub struct ClusterService(Option<Latest>);
 struct Latest {
     topics: Option<(Analysis, Report)>,
     explanation: Option<Explanation>,
+    application: Option<ApplicationReport>,
     lang: Lang,
     is_hypothetical: bool,
     expanded: Vec<String>,
@@ -72,6 +78,7 @@ impl ClusterService {
                     text: (0..WARM_UP_COPIES).map(renamed).collect(),
                     attachments: Vec::new(),
                     options: Options::default(),
+                    application: ApplicationOptions::default(),
                 };
                 check(example, &mut |_| {}).map_err(|error| error.message)?;
                 Response::Ready
@@ -109,13 +116,36 @@ impl Latest {
             Some(playground_href(&analysis.scenario(report.main_finding?, lang)?, lang))
         });
         let verdict = self.topics.as_ref().map(|(_, report)| report);
-        let markdown = markdown::write(verdict, self.explanation.as_ref(), lang);
-        Documents { report, explanation, run, markdown }
+        let of_application = self.application.as_ref().map(ApplicationReport::markdown);
+        let markdown = of_application.unwrap_or_default()
+            + &markdown::write(verdict, self.explanation.as_ref(), lang);
+        let application = self.application.as_ref().map(|report| application::answer(report, lang));
+        Documents { report, explanation, run, application, markdown }
     }
 }
 
 fn check(request: Check, notify: &mut dyn FnMut(Progress)) -> Result<Latest, InputError> {
-    let Check { lang, text, attachments, options } = request;
+    let lang = request.lang;
+    let Some((may_be_cluster, report)) = application::of_form(&request) else {
+        return check_cluster(request, notify);
+    };
+    let alone = |report| Latest {
+        topics: None,
+        explanation: None,
+        application: Some(report),
+        lang,
+        is_hypothetical: false,
+        expanded: Vec::new(),
+    };
+    // A client's log can also show an incident, and a Compose file can have brokers.
+    match (may_be_cluster.then(|| check_cluster(request, notify).ok()).flatten(), report) {
+        (Some(latest), report) => Ok(Latest { application: report.ok(), ..latest }),
+        (None, report) => report.map(alone),
+    }
+}
+
+fn check_cluster(request: Check, notify: &mut dyn FnMut(Progress)) -> Result<Latest, InputError> {
+    let Check { lang, text, attachments, options, .. } = request;
     let typed = (!text.trim().is_empty()).then(|| ("", Input::new("", &text)));
     let files = attachments.iter().map(|file| (&*file.name, Input::streamed(&file.name, file)));
     let (names, inputs): (Vec<&str>, Vec<Input<'_>>) = typed.into_iter().chain(files).unzip();
@@ -138,7 +168,14 @@ fn check(request: Check, notify: &mut dyn FnMut(Progress)) -> Result<Latest, Inp
         }
     };
     let is_hypothetical = !options.down.is_empty();
-    Ok(Latest { topics, explanation, lang, is_hypothetical, expanded: Vec::new() })
+    Ok(Latest {
+        topics,
+        explanation,
+        application: None,
+        lang,
+        is_hypothetical,
+        expanded: Vec::new(),
+    })
 }
 
 fn locate(AnalysisError { input, error }: AnalysisError, names: &[&str], lang: Lang) -> InputError {

@@ -4,6 +4,7 @@ use highwater_messages::{checks, cluster as text};
 use yew::prelude::*;
 
 use super::{MARKDOWN_FILE, Message, Page, Status};
+use crate::cluster::application::Application;
 use crate::cluster::fields::Change;
 use crate::cluster::picture::Picture;
 use crate::cluster::verdict;
@@ -15,6 +16,9 @@ impl Page {
         let document = |html: &Option<AttrValue>| html.clone().map(Html::from_html_unchecked);
         html! {
             <div id="answer" aria-busy={self.is_busy().to_string()}>
+                if let Some(answer) = &self.application {
+                    <Application {lang} {answer} options={self.fields.application.clone()} send={&self.send} />
+                }
                 if let Some(report) = &self.report {
                     <div class="overview">
                         { verdict::view(report, self.run.clone(), lang) }

@@ -3,14 +3,13 @@
 mod finder;
 mod image;
 mod service;
-mod yaml;
 
 use super::error::{Parsed, Problem};
+use crate::yaml::Yaml;
 use finder::Document;
 pub(crate) use finder::{Finder, has_keys};
 pub use image::{BaseConfig, Image, Vendor};
 pub use service::{CreatedTopic, RF, Service, Value};
-use yaml::Yaml;
 
 pub const MAX_SERVICES: usize = 200;
 

@@ -7,9 +7,9 @@ use highwater_protocol::sorting::InsertAll;
 use highwater_protocol::version::Release;
 
 use super::image::{Image, Vendor};
-use super::yaml::Yaml;
 use crate::paste::blocks::error::{Parsed, Problem};
 use crate::paste::blocks::lines::{arguments, excerpt, is_name};
+use crate::yaml::Yaml;
 
 pub const RF: &str = "default.replication.factor";
 

@@ -14,32 +14,36 @@ const MAX_SIZE: usize = 1 << 20;
 
 /// A scalar, a sequence or a mapping; the fields of the other two are empty.
 #[derive(Default)]
-pub(super) struct Yaml {
-    pub(super) line: usize,
-    pub(super) text: String,
-    pub(super) items: Vec<Rc<Yaml>>,
-    pub(super) entries: BTreeMap<String, Rc<Yaml>>,
+pub struct Yaml {
+    pub line: usize,
+    pub text: String,
+    pub items: Vec<Rc<Yaml>>,
+    pub entries: BTreeMap<String, Rc<Yaml>>,
 }
 
 impl Yaml {
-    pub(super) fn load(text: &str, first_line: usize) -> Result<Rc<Yaml>, ScanError> {
-        let parser = Parser::new_from_str(text);
-        let mut loader = Loader {
-            parser,
-            first_line,
-            lines: text.lines().count().max(1),
-            anchors: BTreeMap::new(),
-            size: 0,
-        };
-        Ok(loader.next(0)?.unwrap_or_default())
+    pub(crate) fn load(text: &str, first_line: usize) -> Result<Rc<Yaml>, ScanError> {
+        Ok(Loader::new(text, first_line).next(0)?.unwrap_or_default())
     }
 
-    pub(super) fn get(&self, key: &str) -> Option<&Yaml> {
+    /// Every document of a text.
+    ///
+    /// # Errors
+    /// If it is not valid YAML, or too large.
+    pub fn load_all(text: &str, first_line: usize) -> Result<Vec<Rc<Yaml>>, ScanError> {
+        let (mut loader, mut documents) = (Loader::new(text, first_line), Vec::new());
+        while loader.parser.peek()?.0 != Event::StreamEnd {
+            documents.extend(loader.next(0)?);
+        }
+        Ok(documents)
+    }
+
+    pub(crate) fn get(&self, key: &str) -> Option<&Yaml> {
         self.entries.get(key).map(|value| &**value)
     }
 
     /// The scalars of this node and its children.
-    pub(super) fn joined(&self) -> String {
+    pub(crate) fn joined(&self) -> String {
         let children = self.items.iter().chain(self.entries.values());
         children.fold(self.text.clone(), |text, child| text + " " + &child.text).trim().into()
     }
@@ -54,7 +58,12 @@ struct Loader<'a> {
     size: usize,
 }
 
-impl Loader<'_> {
+impl<'a> Loader<'a> {
+    fn new(text: &'a str, first_line: usize) -> Loader<'a> {
+        let (parser, lines) = (Parser::new_from_str(text), text.lines().count().max(1));
+        Loader { parser, first_line, lines, anchors: BTreeMap::new(), size: 0 }
+    }
+
     /// `None` at the end of a collection.
     fn next(&mut self, depth: usize) -> Result<Option<Rc<Yaml>>, ScanError> {
         let (event, at) = self.parser.next_token()?;

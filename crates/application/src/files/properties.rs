@@ -1,0 +1,49 @@
+//! Reads Java properties, and environment variables, which have the same form.
+
+use std::cell::RefCell;
+use std::sync::LazyLock;
+
+use highwater_messages::{Lang, my_app as words};
+use jprop::{Element, ParserError, ParserPosition};
+use regex_lite::Regex;
+
+use super::{Entry, Format};
+
+/// What Java ignores and `jprop` does not: the backslash of an unknown escape, and tabs before a key.
+static IGNORED: LazyLock<Regex> =
+    LazyLock::new(|| Regex::new(r"(?m)(\\[\\tnrfu=:#! \n])|\\|^[ \t]+").expect("a valid pattern"));
+
+/// The entries of each document. Spring Boot begins a document at `#---`.
+pub(super) fn read(text: &str, template: &Entry, lang: Lang) -> Result<Vec<Vec<Entry>>, String> {
+    let place = |at: &ParserPosition| template.place.at(template.place.line + at.line as usize);
+    let documents = RefCell::new(vec![Vec::new()]);
+    let mut handler = |at: &ParserPosition, element| {
+        let mut documents = documents.borrow_mut();
+        match element {
+            Element::Comment(text) if text[1..].trim_end() == "---" => documents.push(Vec::new()),
+            Element::Value(key, value) => {
+                let (key, value) = match (template.format, value.split_once('=')) {
+                    (Format::Environment, Some(variable)) if key == "export" => variable,
+                    _ => (&*key, &*value),
+                };
+                let quotes: &[char] =
+                    if template.format == Format::Environment { &['"', '\''] } else { &[] };
+                let (key, value) = (key.to_owned(), value.trim().trim_matches(quotes).to_owned());
+                let entry = Entry { key, value, place: place(at), ..template.clone() };
+                documents.last_mut().expect("there is a first one").push(entry);
+            }
+            _ => {}
+        }
+        true
+    };
+    jprop::parse_str(IGNORED.replace_all(text, "$1"), &mut handler).map_err(|error| {
+        let place = match error {
+            ParserError::InvalidUnicodeEscapeCharacter(at, _)
+            | ParserError::InvalidUnicodeValue(at, _)
+            | ParserError::InvalidUnicodeSurrogateValue(at, ..) => place(&at),
+            _ => template.place.at(template.last_line),
+        };
+        words::invalid_escape(lang, place.text(lang))
+    })?;
+    Ok(documents.into_inner())
+}

@@ -1,0 +1,197 @@
+//! What a row of the answer says.
+
+use highwater_assessment::assessment::short_duration;
+use highwater_messages::step::list;
+use highwater_messages::{Lang, my_app as words};
+use highwater_protocol::produce::Acks;
+use highwater_trials::comparison::FailureScenario;
+
+use crate::application::{Application, SPRING_ATTEMPTS};
+use crate::choices::{FAILED_RECORD, PROCESSING, SEND_ERROR};
+use crate::outcomes::{Outcome, Verdict, depends_on_transactions};
+use crate::settings::*;
+use crate::variants::Variants;
+
+/// The verdict with its failure, and the sentences below it. `causes` are the settings whose change would prevent it there.
+pub(crate) fn row(
+    variants: &Variants,
+    outcome: Outcome,
+    failures: &[&FailureScenario],
+    causes: &[&'static Setting],
+    lang: Lang,
+) -> (String, Vec<String>) {
+    let application = &variants.all[0].application;
+    match (variants.verdicts[outcome as usize], failures) {
+        (Verdict::NoClient, _) if outcome.side() == Side::Producer => {
+            (words::no_producer(lang), Vec::new())
+        }
+        (Verdict::NoClient, _) => (words::no_consumer(lang), Vec::new()),
+        (Verdict::No, _) => (words::no(lang), why_not(application, outcome, lang)),
+        (Verdict::Yes, [first, others @ ..]) => {
+            let mut details = cause_sentences(&application.settings, causes, outcome, lang);
+            details.extend(in_code(application, outcome, first.id.name, causes.is_empty(), lang));
+            let summary = match others.len() {
+                0 => words::yes(lang, condition(first, lang)),
+                1 => words::yes_and_one(lang, condition(first, lang)),
+                count => words::yes_and_more(lang, condition(first, lang), count),
+            };
+            (summary, details)
+        }
+        _ => (words::not_known(lang), why_not_known(variants, outcome, lang)),
+    }
+}
+
+fn condition(failure: &FailureScenario, lang: Lang) -> String {
+    let clause = match failure.id.name {
+        "crash-before-copy" => words::if_leader_crashes,
+        "disk-dies" => words::if_disk_dies,
+        "first-broker-maintenance" => words::if_broker_is_down,
+        "slow-replication" => words::if_replication_is_slow,
+        "leader-isolated" => words::if_leader_is_isolated,
+        "ack-is-lost" => words::if_ack_is_lost,
+        "producer-crashes" => words::if_producer_crashes,
+        "consumer-crashes" => words::if_consumer_crashes,
+        "consumer-is-deployed" => words::if_deployed,
+        "poll-is-late" => words::if_poll_is_late,
+        "record-keeps-failing" => words::if_record_fails,
+        _ => words::if_nothing_fails,
+    };
+    clause(lang)
+}
+
+fn cause_sentences(
+    settings: &Configuration,
+    causes: &[&'static Setting],
+    outcome: Outcome,
+    lang: Lang,
+) -> Vec<String> {
+    let turns_idempotence_off = |setting: &&&'static Setting| {
+        let origin = settings.values.get(IDEMPOTENCE).map(|it| &it.origin);
+        outcome >= Outcome::WrittenTwice && origin == Some(&Origin::Implied(setting))
+    };
+    let (implying, others): (Vec<_>, Vec<_>) = causes.iter().partition(turns_idempotence_off);
+    let others = Vec::from_iter(others.into_iter().map(|it| settings.cite(it, lang)));
+    let plain = (!others.is_empty()).then(|| words::cause(lang, list(lang, &others)));
+    let implying =
+        implying.into_iter().map(|it| words::turns_idempotence_off(lang, settings.cite(it, lang)));
+    implying.chain(plain).collect()
+}
+
+/// What the code contributes to a yes, and what helps where no setting does.
+fn in_code(
+    application: &Application,
+    outcome: Outcome,
+    failure: &str,
+    has_no_cause: bool,
+    lang: Lang,
+) -> Vec<String> {
+    let settings = &application.settings;
+    let commit = || {
+        let setting = if settings.is_on(AUTO_COMMIT) || !settings.has_container {
+            AUTO_COMMIT
+        } else {
+            ACK_MODE
+        };
+        settings.cite(setting, lang)
+    };
+    match outcome {
+        Outcome::Lost if settings.acks() == Acks::None => vec![words::without_ack(lang)],
+        Outcome::NotWritten => {
+            let timeout = words::write_expires(
+                lang,
+                short_duration(lang, settings.number(DELIVERY_TIMEOUT)),
+                settings.cite(DELIVERY_TIMEOUT, lang),
+            );
+            let notice = if application.switch(SEND_ERROR) == "ignore" {
+                words::error_is_ignored
+            } else {
+                words::error_is_reported
+            };
+            let expiry =
+                (failure == "producer-crashes" && settings.acks() != Acks::None).then_some(timeout);
+            [words::buffer_is_lost(lang)].into_iter().chain(expiry).chain([notice(lang)]).collect()
+        }
+        Outcome::WrittenTwice if application.switch(SEND_ERROR) == "resend" => {
+            vec![words::code_resends(lang)]
+        }
+        Outcome::NeverProcessed => {
+            let mut all = Vec::new();
+            all.extend(
+                (application.switch(PROCESSING) != "inline")
+                    .then(|| words::commits_too_early(lang)),
+            );
+            all.extend(match application.switch(FAILED_RECORD) {
+                "skip" if settings.has_container => {
+                    Some(words::spring_skips(lang, SPRING_ATTEMPTS))
+                }
+                "skip" => Some(words::code_skips(lang)),
+                "stop" if settings.is_on(AUTO_COMMIT) => Some(words::close_commits(lang)),
+                _ => None,
+            });
+            if application.has_batch_listener() && application.switch(FAILED_RECORD) == "skip" {
+                all.push(words::batch_is_skipped(lang, settings.cite(LISTENER_TYPE, lang)));
+            }
+            all.extend(begins_at_end(settings, lang));
+            all
+        }
+        Outcome::ProcessedTwice if has_no_cause => vec![words::at_least_once(lang, commit())],
+        _ => Vec::new(),
+    }
+}
+
+/// The failures begin after the group's first commit, so they don't show this.
+fn begins_at_end(settings: &Configuration, lang: Lang) -> Option<String> {
+    let skips_start = !["earliest", "none"].contains(&settings.text(OFFSET_RESET));
+    skips_start.then(|| words::begins_at_end(lang, settings.cite(OFFSET_RESET, lang)))
+}
+
+fn why_not(application: &Application, outcome: Outcome, lang: Lang) -> Vec<String> {
+    let settings = &application.settings;
+    match outcome {
+        Outcome::Lost => vec![words::waits_for_replicas(lang, settings.cite(ACKS, lang))],
+        Outcome::WrittenTwice if application.is_idempotent() => {
+            vec![words::is_idempotent(lang, settings.cite(IDEMPOTENCE, lang))]
+        }
+        Outcome::WrittenTwice => vec![words::never_retries(
+            lang,
+            settings.cite(if settings.acks() == Acks::None { ACKS } else { RETRIES }, lang),
+        )],
+        Outcome::NeverProcessed => {
+            let is_stuck = application.switch(FAILED_RECORD) == "stop";
+            let failed = if is_stuck {
+                words::stops_at_record(lang)
+            } else {
+                words::keeps_dead_letters(lang)
+            };
+            [words::commits_after(lang), failed]
+                .into_iter()
+                .chain(begins_at_end(settings, lang))
+                .collect()
+        }
+        Outcome::ProcessedTwice => vec![words::ignores_repeats(lang)],
+        Outcome::NotWritten => Vec::new(),
+    }
+}
+
+fn why_not_known(variants: &Variants, outcome: Outcome, lang: Lang) -> Vec<String> {
+    let Some(variant) =
+        variants.all.iter().find(|it| it.verdicts[outcome as usize] == Verdict::NotKnown)
+    else {
+        return vec![words::answer_question(lang)];
+    };
+    let settings = &variant.application.settings;
+    let is_possible = variant.runs.showing(outcome).next().is_some();
+    if depends_on_transactions(&variant.application, outcome) {
+        vec![words::has_transactions(lang, settings.cite(TRANSACTIONAL_ID, lang))]
+    } else if let Some(other) =
+        settings.others.iter().find(|it| it.leaves_open(outcome, is_possible))
+    {
+        vec![words::could_change(lang, &other.key, other.place.text(lang))]
+    } else if let Some(failure) = variant.runs.undecided() {
+        vec![words::undecided_run(lang, failure.title(lang))]
+    } else if outcome == Outcome::ProcessedTwice {
+        vec![words::may_repeat(lang)]
+    } else {
+        vec![words::may_duplicate(lang)]
+    }
+}

@@ -1,0 +1,56 @@
+// From the front page to the answer for an application, and from there to its runs.
+
+import assert from "node:assert/strict";
+import { readFileSync } from "node:fs";
+import { test } from "node:test";
+
+import { assertAccessible } from "./axe.mjs";
+import { useBrowser } from "./browser.mjs";
+import * as reader from "./reader.mjs";
+
+const { open } = useBrowser({ defaults: { lang: "en" } });
+
+const EXAMPLE = readFileSync(new URL("../../../crates/application/src/example.yml", import.meta.url), "utf8");
+const headline = (page, hasText) => page.locator("#answer[aria-busy=false] .application .headline", { hasText }).waitFor();
+const row = (page, name) => page.locator(`[data-question=${name}]`);
+
+test("on a phone, the front page leads to the answer, and the file's password is kept nowhere", async (t) => {
+  const { page } = await open(t, { path: "", width: 390, height: 664, touch: true });
+  await page.getByTestId("my-application").tap();
+  await page.locator("form#question h1", { hasText: "my application" }).waitFor();
+  await page.locator("#description").fill(`${EXAMPLE}    ssl.key-password: SECRET\n`);
+  await headline(page, "can lose a record after Kafka has acknowledged it");
+  assert.match(await row(page, "lost").innerText(), /Yes, if the leader crashes.*acks=1 \(line 5\)/s);
+  assert.match(await page.locator(".application .commands pre").innerText(), /-\s+acks: 1\n\+\s+acks: all/);
+  const kept = await page.evaluate(() => JSON.stringify([history.state, localStorage, sessionStorage, location.href, document.querySelector("#result").innerHTML]));
+  assert.doesNotMatch(kept, /SECRET/);
+  assert.equal(await page.evaluate(() => document.documentElement.scrollWidth), 390);
+  await assertAccessible(page, "the answer");
+});
+
+test("a question, a slider and a switch change the answer", async (t) => {
+  const { page } = await open(t, { path: "before.html" });
+  await page.locator("#description").fill(EXAMPLE.replace("acks: 1", "acks: ${ACKS}"));
+  await headline(page, "can skip a record");
+  assert.match(await row(page, "lost").innerText(), /Not known/);
+  await page.getByLabel("What is the value of ACKS").selectOption("all");
+  await page.getByLabel("A record that keeps failing").selectOption("dead-letter");
+  await headline(page, "loses no acknowledged record, but it can repeat one");
+  await page.locator("#app-rf").fill("1");
+  await headline(page, "can lose a record");
+  assert.equal(await page.locator("#app-min-isr").inputValue(), "1");
+});
+
+test("a row and the change open in the playground", async (t) => {
+  const { page } = await open(t, { path: "before.html", hash: "application" });
+  await page.locator("#example").click();
+  await headline(page, "can lose a record");
+  const links = [row(page, "neverProcessed").getByRole("link"), page.getByRole("link", { name: "Compare with this change" })];
+  const [skipped, comparison] = await Promise.all(links.map((link) => link.evaluate(({ href }) => href)));
+  for (const [href, result] of [[skipped, /never processed/], [comparison, /no record is lost \(before: 1 lost\)/]]) {
+    await page.goto("about:blank");
+    await page.goto(href);
+    await reader.toResult(page);
+    assert.match(await page.getByTestId("result").innerText(), result);
+  }
+});
