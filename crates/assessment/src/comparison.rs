@@ -165,9 +165,12 @@ impl Comparison {
 
     fn measures(&self, is_worse_now: bool, weights: &[Weight]) -> Vec<Measure> {
         let is_meant = |difference: &&Difference| {
-            // The clause about the block says enough.
+            // The clause about the block says enough, unless both runs block and only one has a write that fails for it.
             let blocked = self.difference(Measure::Blocked);
+            let better = if is_worse_now { &self.before } else { &self.now };
             if difference.measure == Measure::SendTimeouts
+                && (better.harm(Measure::Blocked).is_none()
+                    || better.number(Measure::SendTimeouts) > 0)
                 && blocked.is_some_and(|blocked| blocked.is_worse_now == is_worse_now)
             {
                 return false;
