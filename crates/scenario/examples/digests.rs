@@ -39,7 +39,9 @@ fn digests(previous: &str) -> Result<String, Box<dyn Error>> {
 fn release_digests() -> Result<String, Box<dyn Error>> {
     let mut list = String::new();
     let chosen = RELEASES.map(|name| KafkaVersion::by_name(name).expect(name));
-    let failures = Failure::all().map(|it| (it.name, Some(it.scenario()), &chosen[..]));
+    let failures = Failure::all()
+        .chain(Failure::of_application())
+        .map(|it| (it.name, Some(it.scenario()), &chosen[..]));
     let one = |slug: &str| std::slice::from_ref(&chosen[slug.len() % chosen.len()]);
     let library = library::slugs().map(|slug| (slug, library::scenario(slug), one(slug)));
     for (slug, scenario, releases) in failures.chain(library) {
