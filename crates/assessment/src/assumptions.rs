@@ -32,7 +32,7 @@ pub enum Assumption {
     ManyProducers,
     /// The broker with this id is elected as soon as it returns with a new disk. Kafka does so only if the broker has reported
     /// its directories before it is unfenced. Source: `ReplicationControlManager.handleAssignReplicasToDirs`.
-    DirectoryReport(u32),
+    DirectoryReport(String),
     /// Traffic without `producers` has buffered more than one producer can. A few producers would have blocked.
     LargeBuffers,
     /// The producer has discarded its metadata because every broker was down. When Kafka's producer does so varies.
@@ -127,7 +127,7 @@ impl Assumption {
                 Release::FIRST_WITH_PENDING_UPLOAD_OFFSET.to_string(),
             ),
             Assumption::TieringTurnedOff(kafka) => words::assumes_tiering_off(lang, *kafka),
-            Assumption::DirectoryReport(broker) => words::assumes_directory_report(lang, *broker),
+            Assumption::DirectoryReport(broker) => words::assumes_directory_report(lang, broker),
             Assumption::PreloadAge(topic) => words::assumes_new_preload(lang, &**topic),
             Assumption::ManyProducers => capacity::assumes_many_producers(lang),
             Assumption::LargeBuffers => capacity::assumes_large_buffers(lang),
@@ -204,7 +204,7 @@ fn directory_report(run: &Timeline) -> Option<Assumption> {
         let is_empty =
             state.replica(leader, partition).is_none_or(|replica| replica.log.end().0 == 0);
         (is_empty && state.replaced_disks().contains(leader))
-            .then(|| Assumption::DirectoryReport(state.node_ids().get(leader)))
+            .then(|| Assumption::DirectoryReport(state.node_ids().label(leader)))
     })
 }
 

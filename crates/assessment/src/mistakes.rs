@@ -94,6 +94,7 @@ fn accepted(accepted: &Alternative) -> AcceptedWord<'_> {
             Kind::EndOfLine => AcceptedWord::EndOfLine,
             Kind::Slug => AcceptedWord::Slug,
             Kind::Rack => AcceptedWord::Rack,
+            Kind::BrokerName => AcceptedWord::BrokerName,
             Kind::Size => AcceptedWord::Size,
             Kind::Long(least) => AcceptedWord::Long(*least),
             Kind::Days(most) => AcceptedWord::Days(*most),

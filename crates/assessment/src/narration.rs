@@ -105,11 +105,17 @@ fn grouped<K: PartialEq, V>(
     groups
 }
 
+/// What an author has written about a run, with the names of its brokers.
+#[must_use]
+pub fn authored(timeline: &Timeline, text: &highwater_scenario::Text, lang: Lang) -> String {
+    Locale::of(lang, timeline.last()).with_broker_names(lang.pick(text.korean(), text.english()))
+}
+
 /// The text of one of a run's captions.
 #[must_use]
 pub fn caption(timeline: &Timeline, caption: &Caption, lang: Lang) -> String {
     if let Some(text) = &caption.text {
-        return lang.pick(text.korean(), text.english()).to_owned();
+        return authored(timeline, text, lang);
     }
     let previous = timeline.captions().rfind(|other| other.position < caption.position);
     between(timeline, previous.map_or(0, |previous| previous.position), caption.position, lang)

@@ -36,7 +36,11 @@ fn an_outage_names_the_last_known_leader() {
     let run = assess(&format!("{TOPIC};produce m;wait 1s;{};wait 60s", steps.join(";wait 15s;")));
     assert_eq!(
         run.waits_for(),
-        Some(WaitsFor::Brokers { needed: 1, ids: [Some(0), None, None, None] })
+        Some(WaitsFor::Brokers {
+            needed: 1,
+            ids: [Some(0), None, None, None],
+            labels: "0".parse().unwrap()
+        })
     );
 }
 

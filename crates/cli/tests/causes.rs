@@ -28,7 +28,9 @@ fn moved_figures(slug: &str, turn: usize) -> Vec<Figure> {
     let mut moves = Vec::new();
     for control in start.relevant_controls() {
         let own = start.played_values(control);
-        let values = offered_values(control, own[0]).into_iter().filter(|value| own != [*value]);
+        let values = offered_values(start.model(), control, own[0])
+            .into_iter()
+            .filter(|value| own != [*value]);
         moves.extend(values.map(|value| Settings::NONE.with(control, Some(value))));
     }
     let moved = in_turn(turn, 2, moves).into_iter().map(|settings| {

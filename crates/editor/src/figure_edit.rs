@@ -3,11 +3,12 @@
 use std::rc::Rc;
 
 use highwater_figure::{Division, Figure, Take};
-use highwater_messages::Lang;
+use highwater_messages::{Lang, author};
 use highwater_scenario::model::{Scenario, Statement};
-use highwater_scenario::moment_edit::MomentEdit;
+use highwater_scenario::moment_edit::{EditKind, MomentEdit, MomentId};
 use highwater_scenario::parse::is_control;
-use highwater_scenario::settings::Setting;
+use highwater_scenario::settings::{Kind, Setting};
+use highwater_scenario::sweep::RF_MAX;
 use highwater_scenario::{Action, Settings, Text, block};
 use serde::Deserialize;
 
@@ -27,6 +28,16 @@ pub enum FigureEdit {
         text: String,
     },
     Hide {
+        side: usize,
+        scene: usize,
+    },
+    /// Adds a scene at a simulated time.
+    Add {
+        side: usize,
+        time: u64,
+    },
+    /// Opens the figure on a scene.
+    Open {
         side: usize,
         scene: usize,
     },
@@ -53,17 +64,49 @@ pub fn as_figure(text: &str) -> Option<String> {
     Some(text)
 }
 
+/// A text of the library without the questions that only the playground asks, about which the editor would warn.
+#[must_use]
+pub fn without_skipped_questions(text: &str, lang: Lang) -> String {
+    let warnings = open(text).map(|figure| figure.warnings(text, &[], lang)).unwrap_or_default();
+    let skipped = warnings.iter().filter(|it| it.message == author::not_asked(lang));
+    let mut removed = Vec::from_iter(skipped.map(|it| it.line));
+    let mut previous = 0;
+    for reveal in block::lines_of(text, "reveal") {
+        let is_needed = block::lines_of(text, "predict")
+            .any(|line| (previous..reveal).contains(&line) && !removed.contains(&line));
+        removed.extend((!is_needed).then_some(reveal));
+        previous = reveal;
+    }
+    block::with_lines_replaced(text, &removed, 0, None)
+}
+
 /// The text after an edit. `None` if the text has errors, or if the edit is about the result or would hide the first scene.
 #[must_use]
 pub fn edit_figure(text: &str, edit: &FigureEdit) -> Option<String> {
     let edited = match edit {
         FigureEdit::Title(title) => block::with_title(text, &printable(title).replace('\n', " ")),
-        FigureEdit::Controls(names) => block::with_controls(text, names),
+        FigureEdit::Controls(names) => with_controls(text, names)?,
         FigureEdit::Caption { side, scene, text: caption } => {
             with_scene(text, *side, *scene, Some(&printable(caption)))?
         }
         FigureEdit::Hide { scene: 0, .. } => return None,
         FigureEdit::Hide { side, scene } => with_scene(text, *side, *scene, None)?,
+        FigureEdit::Add { side, time } => {
+            let [hide, add] = [EditKind::Caption, EditKind::Add]
+                .map(|kind| MomentEdit::new(MomentId { time: *time, nth: 1 }, kind, None));
+            let (hide, add) = (on_side(text, *side, hide)?, on_side(text, *side, add)?);
+            with_moment_line(&with_moment_line(text, &hide, None), &add, Some(&add.to_string()))
+        }
+        FigureEdit::Open { side, scene } => {
+            let mut figure = open(text)?;
+            figure.choose(*side);
+            let edit = on_side(
+                text,
+                *side,
+                MomentEdit::new(figure.take()?.moment_id(*scene)?, EditKind::Open, None),
+            )?;
+            with_moment_line(text, &edit, Some(&edit.to_string()))
+        }
     };
     Scenario::parse(&edited).is_ok().then_some(edited)
 }
@@ -74,7 +117,7 @@ fn printable(text: &str) -> String {
     spaced.replace(|character| character != '\n' && is_control(character), "").trim().to_owned()
 }
 
-fn open(text: &str) -> Option<Figure> {
+pub(crate) fn open(text: &str) -> Option<Figure> {
     let scenario = Rc::new(Scenario::parse(text).ok()?);
     Some(Figure::divided(scenario, Settings::NONE, Division::Moments))
 }
@@ -99,12 +142,37 @@ fn with_scene(text: &str, side: usize, scene: usize, caption: Option<&str>) -> O
         }
     }
 
-    let mut edit = MomentEdit::new(id, words);
-    if let Some(sides) = scenario.contrast() {
-        edit.statement = restricted(edit.statement, *sides.get(side)?);
-    }
+    let edit = on_side(text, side, MomentEdit::new(id, EditKind::Caption, words))?;
     let new_line = (caption != Some("")).then(|| edit.to_string());
     Some(with_moment_line(text, &edit, new_line.as_deref()))
+}
+
+/// An edit for one side, if the text has a contrast.
+fn on_side(text: &str, side: usize, mut edit: MomentEdit) -> Option<MomentEdit> {
+    if let Some(sides) = Scenario::parse(text).ok()?.contrast() {
+        edit.statement = restricted(edit.statement, *sides.get(side)?);
+    }
+    Some(edit)
+}
+
+/// A slider stops before the values at which the script's faults would hit other brokers, or none.
+fn with_controls(text: &str, names: &str) -> Option<String> {
+    let sliders = Vec::from_iter(block::lines_of(text, "slider"));
+    let mut text =
+        block::with_controls(&block::with_lines_replaced(text, &sliders, 0, None), names);
+    let figure = open(&text)?;
+    for control in
+        figure.model().controls().iter().filter(|it| matches!(it.row().kind, Kind::Number(..)))
+    {
+        let (least, most) = figure.playable_values(*control)?.into_inner();
+        if least < most && (least > 1 || most < RF_MAX.into()) {
+            text = block::with_setup_line(
+                &text,
+                &format!("slider {} from {least} to {most}", control.key()),
+            );
+        }
+    }
+    Some(text)
 }
 
 /// The English captions of each side.
@@ -139,7 +207,15 @@ fn with_moment_line(text: &str, edit: &MomentEdit, new_line: Option<&str>) -> St
     let others = block::lines_of(text, "moment")
         .filter_map(|line| Some((line, MomentEdit::parse(lines[line as usize - 1])?)));
     let others = Vec::from_iter(others);
-    let key = |edit: &MomentEdit| (edit.id, edit.statement.generations, edit.statement.under);
+    // A side has one opening scene.
+    let key = |edit: &MomentEdit| {
+        (
+            (edit.kind != EditKind::Open).then_some(edit.id),
+            edit.kind,
+            edit.statement.generations,
+            edit.statement.under,
+        )
+    };
     let same = others.iter().filter(|(_, other)| key(other) == key(edit)).map(|(line, _)| *line);
     let same = Vec::from_iter(same);
     let later =

@@ -9,12 +9,17 @@ mod check;
 mod complete;
 mod document;
 mod figure_edit;
+mod form;
+mod names;
 mod settings;
+mod statements;
 
 pub use check::BlockOptions;
 pub use check::{Diagnostic, Example, Report, Severity};
 pub use complete::{Completion, Completions};
 pub use document::{Document, Token};
-pub use figure_edit::{FigureEdit, as_figure, edit_figure};
+pub use figure_edit::{FigureEdit, as_figure, edit_figure, without_skipped_questions};
+pub use form::{Form, FormEvent};
+pub use names::{Names, rename};
 pub use settings::apply_settings;
 pub use settings::{Draft, draft};

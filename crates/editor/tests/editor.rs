@@ -2,6 +2,8 @@
 
 #[path = "editor/figure_edits.rs"]
 mod figure_edits;
+#[path = "editor/names.rs"]
+mod names;
 
 use std::collections::BTreeMap;
 use std::fs;

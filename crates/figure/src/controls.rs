@@ -6,6 +6,7 @@ use highwater_assessment::changed::Change;
 use highwater_assessment::comparison::Comparison;
 use highwater_messages::Lang;
 use highwater_protocol::produce::Acks;
+use highwater_scenario::model::Scenario;
 use highwater_scenario::settings::{Kind, Setting};
 use highwater_scenario::sweep::RF_MAX;
 use highwater_scenario::{Settings, Setup, Timeline, block};
@@ -147,19 +148,24 @@ pub(crate) fn played_values(control: Setting, run: &Timeline) -> Vec<u32> {
 /// The values that a control offers, from left to right, while it stands at `value`.
 #[doc(hidden)]
 #[must_use]
-pub fn offered_values(control: Setting, value: u32) -> Vec<u32> {
+pub fn offered_values(scenario: &Scenario, control: Setting, value: u32) -> Vec<u32> {
     match control.row().kind {
         Kind::Boolean => vec![0, 1],
         // The table lists the strongest `acks` first.
         Kind::Words(words) => (0..words.len() as u32).rev().collect(),
-        _ => (1..=value.max(RF_MAX.into())).collect(),
+        _ => {
+            let own = scenario.sliders().iter().rfind(|(setting, _)| *setting == control);
+            let (least, most) =
+                own.map_or((1, RF_MAX.into()), |(_, values)| values.clone().into_inner());
+            (value.clamp(1, least)..=value.max(most)).collect()
+        }
     }
 }
 
 /// Each other value that a control offers, with the settings that are then played.
 pub(crate) fn moves(control: Setting, run: &Timeline) -> impl Iterator<Item = (u32, Settings)> {
     let played = played_values(control, run);
-    let offered = offered_values(control, played.first().copied().unwrap_or(0));
+    let offered = offered_values(run.model(), control, played.first().copied().unwrap_or(0));
     offered.into_iter().filter(move |value| played != [*value]).map(move |value| {
         (value, run.settings().with(control, Some(value)).without_defaults(run.model()))
     })

@@ -1,14 +1,21 @@
 //! Applies an author's `moment` statements to the scenes of a run.
 
+use std::cmp::Reverse;
 use std::rc::Rc;
 
+use highwater_engine::Event;
+use highwater_messages::{Lang, tell};
 use highwater_protocol::lag::Millis;
+use highwater_protocol::sorting::SharedSort;
 use highwater_scenario::Timeline;
-use highwater_scenario::moment_edit::{MomentEdit, MomentId};
+use highwater_scenario::moment_edit::{EditKind, MomentEdit, MomentId};
 
 use crate::Take;
 use crate::division::Scenes;
 use crate::take::ShotText;
+
+/// Between two scenes, only so many events are offered, the most important first. An idle cluster has thousands.
+const OFFERED_MAX: usize = 40;
 
 /// How the scenes of a take relate to its `moment` statements.
 #[derive(Default)]
@@ -17,6 +24,8 @@ pub(crate) struct Edits {
     ids: Vec<Option<MomentId>>,
     /// The lines of the statements that name no scene of the run.
     pub(crate) unmatched: Vec<u32>,
+    /// The scene on which the author opens the figure.
+    pub(crate) opening: Option<usize>,
 }
 
 impl Take {
@@ -25,25 +34,34 @@ impl Take {
         let run = storyboard.run(self.which);
         let mut scenes = self.division();
         let mut ids = ids_of(run, &scenes);
-        let edits = run.moment_edits();
+        let mut edits = run.moment_edits();
+        edits.sort_shared_by_key(|edit| edit.kind as u8);
         for edit in &edits {
             let index = ids.iter().position(|id| *id == Some(edit.id));
-            match (index, edit.caption()) {
-                (Some(index), Some(_)) => scenes[index].1 = edited(edit, &scenes[index].1),
-                (Some(index @ 1..), None) => {
+            match (edit.kind, index, edit.caption()) {
+                (EditKind::Add, Some(_), _) => {}
+                (EditKind::Open, Some(_), _) => self.edits.opening = index,
+                (_, Some(index), Some(_)) => scenes[index].1 = edited(edit, &scenes[index].1),
+                (_, Some(index @ 1..), None) => {
                     scenes.remove(index);
                     ids.remove(index);
                 }
-                // The caption describes that time of the same run, so a release with other moments still shows it.
-                (None, Some(_)) if edit.id.time <= run.last().now() => {
+                // A caption describes that time of the same run, so a release with other moments still shows it.
+                (EditKind::Add, ..) | (_, None, Some(_)) if edit.id.time <= run.last().now() => {
                     let position = run.position_at(edit.id.time);
                     let earlier = scenes.iter().take_while(|(end, text)| {
                         *end <= position && !matches!(text, ShotText::Result)
                     });
                     let index = earlier.count();
-                    scenes.insert(index, (position, edited(edit, &ShotText::Step)));
+                    let text = if edit.kind == EditKind::Add {
+                        headline_at(run, position)
+                            .map_or(ShotText::Step, |event| ShotText::Event(event.id))
+                    } else {
+                        self.edits.unmatched.push(edit.statement.line);
+                        edited(edit, &ShotText::Step)
+                    };
+                    scenes.insert(index, (position, text));
                     ids.insert(index, Some(edit.id));
-                    self.edits.unmatched.push(edit.statement.line);
                 }
                 _ => self.edits.unmatched.push(edit.statement.line),
             }
@@ -59,6 +77,41 @@ impl Take {
     #[must_use]
     pub fn moment_id(&self, scene: usize) -> Option<MomentId> {
         *self.edits.ids.get(scene)?
+    }
+
+    /// The events that `moment … add` can give a scene, each as the scene that follows it, its time and its sentence.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn events_without_scene(&self, lang: Lang) -> Vec<(usize, Millis, String)> {
+        let run = self.timeline();
+        let ends =
+            Vec::from_iter((0..self.scenes().len()).map_while(|scene| self.moment_id(scene)));
+        let is_last_of_time = |position: &usize| {
+            *position == run.len() || run.time_at(*position) < run.time_at(position + 1)
+        };
+        let mut events =
+            Vec::from_iter((1..=run.len()).filter(is_last_of_time).filter_map(|position| {
+                let time = run.time_at(position);
+                let event = headline_at(run, position)
+                    .filter(|_| ends.iter().all(|end| end.time != time))?;
+                Some((
+                    self.scenes()[..ends.len()].partition_point(|scene| scene.position <= position),
+                    time,
+                    event,
+                ))
+            }));
+        let mut offered = Vec::new();
+        for between in events.chunk_by_mut(|first, second| first.0 == second.0) {
+            between.sort_shared_by_key(|(.., event)| Reverse(event.fact.weight()));
+            offered.extend(
+                between
+                    .iter()
+                    .take(OFFERED_MAX)
+                    .map(|(scene, time, event)| (*scene, *time, self.tell(event.id, lang).what)),
+            );
+        }
+        offered.sort_shared_by_key(|(_, time, _)| *time);
+        offered
     }
 
     /// The line of the `say` or `moment` statement whose caption a scene shows.
@@ -89,6 +142,12 @@ pub(crate) fn with_captions_of(run: &Timeline, mut scenes: Scenes) -> Scenes {
         }
     }
     scenes
+}
+
+/// The most important event of the millisecond that ends at a position.
+fn headline_at(run: &Timeline, position: usize) -> Option<&Event> {
+    let first = run.time_at(position).checked_sub(1).map_or(0, |time| run.position_at(time)) + 1;
+    tell::headline(&Vec::from_iter((first..=position).flat_map(|at| run.events_at(at))))
 }
 
 fn edited(edit: &MomentEdit, text: &ShotText) -> ShotText {

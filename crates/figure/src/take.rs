@@ -25,7 +25,6 @@ use highwater_storyboard::{Storyboard, Which};
 use crate::beat::{Beat, Beats};
 use crate::division::{self, Division, Scenes};
 use crate::edits::Edits;
-use crate::in_language;
 
 /// A script, played under some settings.
 pub struct Take {
@@ -194,9 +193,12 @@ impl Take {
         &self.scenes
     }
 
-    /// The scene on which a figure opens: the first whose picture has records.
+    /// The scene on which a figure opens: its author's choice, or else the first whose picture has records.
     #[must_use]
     pub fn opening_scene(&self) -> usize {
+        if let Some(scene) = self.edits.opening {
+            return scene;
+        }
         let scene = first_with_records(self.timeline(), self.scenes.iter().map(|it| it.position));
         // A figure must not open on its outcome.
         if scene + 1 == self.scenes.len() || self.scenes[scene].is_loss { 0 } else { scene }
@@ -311,12 +313,11 @@ impl Take {
     #[must_use]
     pub fn text(&self, scene: usize, lang: Lang) -> String {
         match self.scenes.get(scene).map(|scene| &scene.said) {
-            Some(ShotText::Author(text)) => in_language(lang, text).unwrap_or_default().to_owned(),
+            Some(ShotText::Author(text)) => narration::authored(self.timeline(), text, lang),
             Some(ShotText::Edited(edit, _)) => edit
                 .caption()
-                .and_then(|text| in_language(lang, text))
-                .unwrap_or_default()
-                .to_owned(),
+                .map(|text| narration::authored(self.timeline(), text, lang))
+                .unwrap_or_default(),
             Some(ShotText::Event(id)) => {
                 self.with_unreported_loss(scene, self.tell(*id, lang).what, lang)
             }

@@ -4,6 +4,8 @@ mod controls;
 mod script;
 mod surprises;
 
+use std::ops::RangeInclusive;
+
 use highwater_diagram::diagram::PictureSize;
 use highwater_messages::{Lang, author};
 use highwater_scenario::block::{Reference, line_of};
@@ -90,6 +92,13 @@ impl Figure {
             warnings.iter_mut().for_each(|warning| warning.line = line("controls"));
         }
         warnings
+    }
+
+    /// The values of a slider, around its own, that get no warning.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn playable_values(&self, control: Setting) -> Option<RangeInclusive<u32>> {
+        controls::playable_values(&Vec::from_iter(self.takes.iter().map(Take::timeline)), control)
     }
 
     /// Collects the lines and messages of each side, and lists those of both sides once.

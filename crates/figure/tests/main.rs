@@ -7,6 +7,7 @@ mod diagrams;
 mod library;
 mod marks;
 mod moments;
+mod names;
 mod producer;
 mod reasons;
 mod sequence;

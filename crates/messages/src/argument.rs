@@ -71,10 +71,16 @@ fn numbers(brokers: &[BrokerId]) -> Vec<u8> {
 }
 
 impl Locale {
-    /// A broker's `node.id`, without a thousands separator.
+    /// A broker's name, or else its `node.id` without a thousands separator.
     #[must_use]
     pub fn id(&self, broker: BrokerId) -> String {
-        self.ids.get(broker).to_string()
+        self.ids.label(broker)
+    }
+
+    /// The shortest label of a node: `A`, `101`, `c1`.
+    #[must_use]
+    pub fn short_name(&self, node: Node) -> String {
+        if let Node::Broker(broker) = node { self.id(broker) } else { node.name(&self.ids) }
     }
 
     /// Brokers with commas: `1, 2`.

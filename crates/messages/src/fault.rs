@@ -106,6 +106,8 @@ pub enum AcceptedWord<'a> {
     Slug,
     /// The name of a rack.
     Rack,
+    /// The name of a broker.
+    BrokerName,
     /// A replication rate.
     Throttle,
     /// A text in double quotes.
@@ -213,6 +215,7 @@ impl AcceptedWord<'_> {
             AcceptedWord::Exactly(word) => word.to_owned(),
             AcceptedWord::Number(least, most) => text!(lang, AcceptedNumber { least, most }),
             AcceptedWord::EndOfLine => text!(lang, AcceptedEndOfLine),
+            AcceptedWord::BrokerName => text!(lang, AcceptedBrokerName),
             AcceptedWord::Rack => text!(lang, AcceptedRack),
             AcceptedWord::Size => text!(lang, AcceptedSize),
             AcceptedWord::Long(least) => text!(

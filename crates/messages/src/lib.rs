@@ -63,6 +63,7 @@ pub mod pack;
 pub mod particle;
 pub mod picture;
 pub mod playground;
+pub mod prose;
 mod record_label;
 pub mod refusal;
 pub mod releases;

@@ -46,18 +46,35 @@ impl Particle {
         }
     }
 
-    /// The form after `before`.
-    #[must_use]
-    pub fn after(self, before: &str) -> &'static str {
-        let ending = ending_of(before);
-        let (closed, open) = match self {
+    /// After a consonant, and after a vowel.
+    fn forms(self) -> (&'static str, &'static str) {
+        match self {
             Particle::Subject => ("이", "가"),
             Particle::Topic => ("은", "는"),
             Particle::Object => ("을", "를"),
             Particle::With => ("과", "와"),
             Particle::Toward => ("으로", "로"),
             Particle::Named => ("이라", "라"),
-        };
+        }
+    }
+
+    /// The particle with which a text begins, and the rest. The 이 of 이고 is a verb, and has one form.
+    pub(crate) fn at_start_of(text: &str) -> Option<(Particle, &str)> {
+        (b'a'..).map_while(Particle::by_letter).find_map(|particle| {
+            let (closed, open) = particle.forms();
+            let rest = text.strip_prefix(closed).or(text.strip_prefix(open))?;
+            let takes_more =
+                matches!(particle, Particle::With | Particle::Toward | Particle::Named);
+            (takes_more || !rest.starts_with(|it| ('가'..='힣').contains(&it)))
+                .then_some((particle, rest))
+        })
+    }
+
+    /// The form after `before`.
+    #[must_use]
+    pub fn after(self, before: &str) -> &'static str {
+        let ending = ending_of(before);
+        let (closed, open) = self.forms();
         match ending {
             Ending::Vowel => open,
             Ending::Rieul if self == Particle::Toward => open,

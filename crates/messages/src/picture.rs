@@ -120,10 +120,18 @@ impl Locale {
         }
     }
 
+    /// The same within a label. A broker's name keeps its case.
+    #[must_use]
+    pub fn lower_heading(&self, node: Node) -> String {
+        let mut heading = self.heading(node);
+        heading.get_mut(..1).into_iter().for_each(str::make_ascii_lowercase);
+        heading
+    }
+
     /// The nodes to which a broker's links are cut, if any.
     #[must_use]
     pub fn cut_links(&self, nodes: &[Node]) -> Option<String> {
-        let names = nodes.iter().map(|node| self.heading(*node).to_ascii_lowercase());
+        let names = nodes.iter().map(|node| self.lower_heading(*node));
         let names = &*names.reduce(|a, b| format!("{a}, {b}"))?;
         Some(text!(self, DiagramNoLink { names }))
     }
@@ -137,7 +145,7 @@ impl Locale {
     /// The name of a power button.
     #[must_use]
     pub fn power_button(&self, node: Node, is_up: bool) -> String {
-        let name = &*self.heading(node).to_ascii_lowercase();
+        let name = &*self.lower_heading(node);
         if is_up { text!(self, DiagramCrash { name }) } else { text!(self, DiagramStart { name }) }
     }
 

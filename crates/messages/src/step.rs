@@ -234,7 +234,7 @@ pub(crate) fn nodes(locale: &Locale, nodes: &[Node]) -> String {
     let brokers = nodes.partition_point(|node| matches!(node, Node::Broker(_)));
     let mut parts = Vec::new();
     if brokers > 1 {
-        let ids: Vec<String> = nodes.drain(..brokers).map(|node| node.name(&locale.ids)).collect();
+        let ids: Vec<String> = nodes.drain(..brokers).map(|node| locale.short_name(node)).collect();
         let ids = if nodes.is_empty() { list(locale.lang, &ids) } else { ids.join(", ") };
         parts.push(text!(locale, SeveralBrokers { ids: &ids }));
     }

@@ -67,6 +67,6 @@ fn value(name: &str, cluster: &Cluster, names: &Names) -> Option<String> {
 }
 
 fn list<'a>(cluster: &Cluster, brokers: impl Iterator<Item = &'a BrokerId>) -> Option<String> {
-    let ids: Vec<String> = brokers.map(|id| cluster.node_ids().get(*id).to_string()).collect();
+    let ids: Vec<String> = brokers.map(|id| cluster.node_ids().label(*id)).collect();
     (!ids.is_empty()).then(|| ids.join(", "))
 }

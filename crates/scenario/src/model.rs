@@ -4,6 +4,7 @@
 
 mod build;
 
+use std::ops::RangeInclusive;
 use std::rc::Rc;
 
 use highwater_engine::command::{Command, ProducerCommand};
@@ -68,6 +69,7 @@ pub struct Scenario {
     pub(crate) about: Text,
     pub(crate) contrast: Option<[Settings; 2]>,
     pub(crate) controls: Vec<Setting>,
+    pub(crate) sliders: Vec<(Setting, RangeInclusive<u32>)>,
     pub(crate) hidden: Vec<Concept>,
     pub(crate) details: Vec<Detail>,
     pub(crate) moment_edits: Vec<MomentEdit>,
@@ -132,6 +134,8 @@ impl Scenario {
         kafka: KafkaVersion = it.config.kafka;
         /// The settings that a figure shows controls for.
         controls: &[Setting] = &it.controls;
+        /// The values to which a figure's sliders are limited.
+        sliders: &[(Setting, RangeInclusive<u32>)] = &it.sliders;
         /// What a figure leaves out.
         hidden: &[Concept] = &it.hidden;
         /// What a figure adds to its picture.

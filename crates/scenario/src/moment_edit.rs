@@ -1,4 +1,4 @@
-//! The `moment` statement, which gives one scene of a figure another caption or leaves it out.
+//! The `moment` statement, which changes one scene of a figure.
 
 use highwater_protocol::lag::Millis;
 
@@ -14,21 +14,39 @@ pub struct MomentId {
     pub nth: u32,
 }
 
+#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
+pub enum EditKind {
+    /// Gives the time a scene.
+    Add,
+    /// Replaces the scene's caption, or without one hides the scene.
+    Caption,
+    /// Opens the figure on the scene.
+    Open,
+}
+
+impl EditKind {
+    /// The last word of a statement without a caption.
+    pub(crate) fn word(self) -> &'static str {
+        ["add", "hide", "open"][self as usize]
+    }
+}
+
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub struct MomentEdit {
     pub id: MomentId,
-    /// A `say` with the line and the restriction of the edit. Without a text, it hides the scene.
+    pub kind: EditKind,
+    /// A `say` with the line and the restriction of the edit.
     pub statement: Statement,
 }
 
 impl MomentEdit {
     /// An edit for any side of a contrast.
     #[must_use]
-    pub fn new(id: MomentId, caption: Option<Text>) -> MomentEdit {
-        MomentEdit { id, statement: Statement::of(Action::Say(caption.unwrap_or_default())) }
+    pub fn new(id: MomentId, kind: EditKind, caption: Option<Text>) -> MomentEdit {
+        MomentEdit { id, kind, statement: Statement::of(Action::Say(caption.unwrap_or_default())) }
     }
 
-    /// `None` if the edit hides its scene.
+    /// The caption that the edit gives its scene, if any.
     #[must_use]
     pub fn caption(&self) -> Option<&Text> {
         self.statement.action.caption().filter(|text| !text.is_empty())

@@ -2,6 +2,7 @@
 
 import { element, oncePerFrame, styleSheet } from "./dom.ts";
 import { findBlocks } from "./markup.ts";
+import { connectProse } from "./prose.ts";
 
 /** The roots of pages that Vue or React hydrates. Hydration fails if an element has been added to them. */
 const HYDRATED = "#app, #root, #__docusaurus, #__next, #__nuxt, #___gatsby";
@@ -83,6 +84,7 @@ export function upgrade(root: ParentNode = document): void {
     if (figure) figure.dataset.source = source;
     else mounted.set(pre, mount(pre, container, source));
   }
+  connectProse();
 }
 
 /** Follows client-side navigation, live reloading and Markdown that is rendered in the browser. */

@@ -12,6 +12,7 @@ import type { FigureState, HighwaterFigure } from "./figure.d.ts";
 import { FullScreen } from "./full-screen.ts";
 import hostCss from "./host.css";
 import { containInput, isField } from "./input.ts";
+import type { FigureLink } from "./link.ts";
 import { type FigureAttributes, openPlayer } from "./open.ts";
 import { Playback } from "./playback.ts";
 import { fitSlide, slideOf } from "./slides.ts";
@@ -56,6 +57,7 @@ export class FigureElement extends HTMLElement implements HighwaterFigure {
   );
 
   private ownText?: string;
+  private pointed?: FigureLink;
   private playback?: Playback;
   /** Set once a figure that has not come into view could open without waiting. */
   private prefetched?: Prepared;
@@ -108,6 +110,12 @@ export class FigureElement extends HTMLElement implements HighwaterFigure {
     return this.playback?.outline;
   }
 
+  /** The distance from the top of the figure to the end of its picture. */
+  get pictureEnd(): number {
+    const picture = this.playback?.picture.root;
+    return picture ? picture.offsetTop + picture.offsetHeight : this.offsetHeight;
+  }
+
   get loading(): boolean {
     return this.pending !== undefined;
   }
@@ -137,6 +145,18 @@ export class FigureElement extends HTMLElement implements HighwaterFigure {
   /** Selects a side of the switch, counted from 0. */
   choose(side: number): void {
     this.whenLoaded(() => this.playback?.choose(side));
+  }
+
+  /** Moves a control to a value that it offers. */
+  setControl(name: string, value: string): void {
+    const isOffered = () => this.outline?.controls.some((control) => control.name === name && control.positions.includes(value));
+    this.whenLoaded(() => isOffered() && this.playback?.reconfigure(name, value));
+  }
+
+  /** Lights up a broker or a record, or nothing. */
+  point(link?: FigureLink): void {
+    this.pointed = link;
+    this.playback?.picture.point(link);
   }
 
   play(text: string): Promise<void> {
@@ -255,6 +275,7 @@ export class FigureElement extends HTMLElement implements HighwaterFigure {
     this.playback = playback;
     this.resize();
     this.frame.replaceChildren(...playback.view.children);
+    playback.picture.point(this.pointed);
     playback.open(attributes.moment ?? attributes.scene);
     if (hadFocus) playback.view.focus();
   }

@@ -4,6 +4,7 @@ import { give, loadModule } from "./assets.ts";
 import { upgrade, watchBlocks } from "./blocks.ts";
 import { whenParsed } from "./dom.ts";
 import { connectedFigures, FigureElement } from "./element.ts";
+import { listenToProse } from "./prose.ts";
 import { slideOf } from "./slides.ts";
 import { onThemeChange } from "./theme.ts";
 
@@ -33,5 +34,6 @@ if (!customElements.get("highwater-figure")) {
   addEventListener("beforeprint", () => connectedFigures.forEach((figure) => figure.openForPrint()));
   matchMedia("print").addEventListener("change", () => connectedFigures.forEach((figure) => figure.fit()));
   onThemeChange(connectedFigures, () => connectedFigures.forEach((figure) => figure.applyTheme()));
+  listenToProse();
   whenParsed(watchBlocks);
 }

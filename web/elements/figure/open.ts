@@ -19,3 +19,13 @@ export function openPlayer(module: typeof Player, text: string, attributes: Figu
     throw error;
   }
 }
+
+/** Opens a player for one use, and frees it. */
+export function usePlayer<Result>(module: typeof Player, text: string, attributes: FigureAttributes, lang: string, use: (player: Player) => Result): Result {
+  const player = openPlayer(module, text, attributes, lang);
+  try {
+    return use(player);
+  } finally {
+    player.free();
+  }
+}

@@ -1,6 +1,7 @@
 // Draws and animates a figure's SVG.
 
 import { element } from "./dom.ts";
+import type { FigureLink } from "./link.ts";
 import type { ScenePlayer } from "./stored/player.ts";
 
 /** The marks that the keyboard can reach. */
@@ -36,6 +37,7 @@ export class Picture {
     this.root.addEventListener("keydown", (event) => ["Enter", " "].includes(event.key) && press(event));
   }
 
+  private pointed?: FigureLink;
   private drawn?: { scene: number; step: number; compared: boolean; width: number; height: number; grownHeight: number };
 
   draw(scene: number, step: number, compared = false): void {
@@ -51,7 +53,24 @@ export class Picture {
       mark.setAttribute("tabindex", "0");
       mark.setAttribute("aria-label", mark.textContent);
     }
+    this.lightUp();
     this.listeners.drawn(width, height);
+  }
+
+  point(link?: FigureLink): void {
+    if (link === this.pointed) return;
+    this.pointed = link;
+    this.lightUp();
+  }
+
+  /** A broker or a record is found by its label, which a stored picture has too. */
+  private lightUp(): void {
+    for (const part of this.root.querySelectorAll(".pointed")) part.classList.remove("pointed");
+    if (!this.pointed) return;
+    const { kind, value } = this.pointed;
+    for (const label of this.root.querySelectorAll(kind === "record" ? ".c > text" : ".d-row > text")) {
+      if (label.textContent.replace(/^(Broker|브로커) |^#/, "") === value) label.parentElement?.classList.add("pointed");
+    }
   }
 
   /** Draws the same step with another player. A mark keeps the focus. */

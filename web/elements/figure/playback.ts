@@ -165,7 +165,7 @@ export class Playback {
   }
 
   /** Replays with another setting, and goes to the result of the two runs. */
-  private reconfigure(name: string, value: string): void {
+  reconfigure(name: string, value: string): void {
     if (!this.module) return this.handover?.move(name, value);
     const change = this.module.reconfigure(`${name}=${value}`);
     this.reload();

@@ -1,4 +1,4 @@
-// The story's page: words explain themselves and press what they name, a lecture shows one figure at a time.
+// The story's page: words explain themselves, and a lecture shows one figure at a time.
 
 import { enableContents, forwardToPart } from "./contents.ts";
 import { offerToResume } from "./resume.ts";
@@ -44,24 +44,6 @@ function explainWords() {
     note.button.focus();
     closeNote();
   });
-}
-
-/** What the text below a figure asks to be pressed can be pressed right there. */
-function reachFigures() {
-  for (const named of document.querySelectorAll("highwater-figure ~ p kbd, kbd.next")) {
-    const name = named.textContent;
-    const figure = named.closest("section").querySelector("highwater-figure");
-    const button = document.createElement("button");
-    button.type = "button";
-    button.append(name);
-    button.addEventListener("click", () => {
-      figure.scrollIntoView({ block: "nearest" });
-      const buttons = figure.shadowRoot?.querySelectorAll("button") ?? [];
-      if (named.classList.contains("next")) figure.next();
-      else [...buttons].find((one) => one.textContent === name)?.click();
-    });
-    named.replaceChildren(button);
-  }
 }
 
 // A lecture: the figure of one chapter fills the screen, and the keys of a presenter go on and back.
@@ -147,7 +129,6 @@ if (!document.documentElement.hidden) {
     if (forwardToPart()) return;
     addEventListener("hashchange", forwardToPart);
     explainWords();
-    reachFigures();
     enableContents();
     offerToResume();
     if (isLecture) lecture();

@@ -80,6 +80,11 @@ export class Index {
     ]);
   }
 
+  /** The entries that share most with a longer text, in which no single word is required. */
+  related(text: string): Entry[] {
+    return this.index.search({ queries: [...new Set(terms(text.slice(0, QUERY_LENGTH_MAX)))] }).map(({ id }) => this.entries[id as number]);
+  }
+
   search(query: string): Result[] {
     const isKnown = (word: string) => terms(word).every((term) => this.has(term));
     const isKnownError = (name: string) => this.index.search(terms(name)[0], { prefix: true, fuzzy: FUZZINESS }).length > 0;

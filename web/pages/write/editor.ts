@@ -132,14 +132,15 @@ export class Editor {
     this.focus();
   }
 
-  /** Changes only what differs, so that the cursor stays in its place. It is one step for undo. */
-  replaceText(text: string): void {
+  /** Changes only what differs, so that the cursor stays in its place, unless it goes to the end of `cursorLine`. It is one step for undo. */
+  replaceText(text: string, cursorLine?: number): void {
     const old = this.text;
     let [from, kept] = [0, 0];
     const shorter = Math.min(old.length, text.length);
     while (from < shorter && old[from] === text[from]) from += 1;
     while (from + kept < shorter && old.at(-1 - kept) === text.at(-1 - kept)) kept += 1;
-    this.view.dispatch({ changes: { from, to: old.length - kept, insert: text.slice(from, text.length - kept) }, annotations: isolateHistory.of("full") });
+    const selection = cursorLine === undefined ? undefined : { anchor: text.split("\n", cursorLine).join("\n").length };
+    this.view.dispatch({ changes: { from, to: old.length - kept, insert: text.slice(from, text.length - kept) }, selection, annotations: isolateHistory.of("full") });
   }
 
   undo(): void {

@@ -11,6 +11,7 @@ import { download, format, withCode } from "../../publish/share/text.ts";
 import { loadArchiveBundle, loadNoteBundle } from "./bundles.ts";
 import { type Conflict, type Draft, draftName, Drafts, NEW_NOTE, type NoteData } from "./drafts.ts";
 import { Editor, MAX_LENGTH } from "./editor.ts";
+import { FigureForm, sceneOptions } from "./form.ts";
 import type { LanguageService } from "./language.ts";
 import { LibraryLoader } from "./library.ts";
 import { lang, messages } from "./messages.ts";
@@ -18,6 +19,7 @@ import type { NoteView } from "./note/view.ts";
 import { Preview } from "./preview.ts";
 import { Problems } from "./problems.ts";
 import { SaveStatus } from "./save-status.ts";
+import { startChoices } from "./start.ts";
 import { TEMPLATES } from "./templates.ts";
 import { Toolbar } from "./toolbar.ts";
 
@@ -37,7 +39,19 @@ function readAsText(file: File): Promise<string> {
 export class WritePage {
   private readonly notice = element("p", { class: "banner", role: "status", "data-testid": "notice" });
   private readonly storageWarning = element("p", { class: "banner", role: "alert" });
-  private readonly preview = new Preview({ edit: (edit) => this.editFigure(edit), typed: (edit) => this.saveTyped(edit), flush: () => this.editor.flush() });
+  private readonly preview = new Preview({
+    edit: (edit) => this.editFigure(edit),
+    typed: (edit) => this.saveTyped(edit),
+    flush: () => this.editor.flush(),
+    replaceText: (shown, text) => {
+      const isCurrent = this.editor.text === shown;
+      if (isCurrent) this.editor.replaceText(text);
+      else this.notify(messages.fixBeforeEditing);
+      return isCurrent;
+    },
+    libraryText: (text) => this.library.textNamedBy(text),
+  });
+  private readonly start = startChoices(() => this.newNote(), () => this.openDraft(null));
   private readonly panes = element("div", { class: "panes" });
   private readonly problems = new Problems();
   private readonly drafts = new Drafts((conflict) => this.draftsChanged(conflict));
@@ -62,10 +76,7 @@ export class WritePage {
       this.openText(text);
       this.editor.focus();
     },
-    newNote: () => {
-      this.openText("", NEW_NOTE);
-      this.editor.focus();
-    },
+    newNote: () => this.newNote(),
     openFiles: (files) => this.openFiles(files),
     saveFile: () => this.saveFile(),
     deleteDraft: () => this.deleteDraft(),
@@ -77,7 +88,7 @@ export class WritePage {
   constructor(main: HTMLElement) {
     const host = element("div", { class: "editor" });
     this.panes.append(element("div", { class: "source" }, host, this.problems.root), this.preview.root);
-    main.replaceChildren(element("h1", { class: "out-of-sight" }, messages.title), this.toolbar.root, this.storageWarning, this.notice, this.panes);
+    main.replaceChildren(element("h1", { class: "out-of-sight" }, messages.title), this.toolbar.root, this.storageWarning, this.notice, this.start, this.panes);
     this.editor = new Editor(host, {
       change: (text) => this.drafts.save(text),
       check: (text) => this.check(text),
@@ -91,7 +102,7 @@ export class WritePage {
       tooLong: () => this.notify(TOO_LONG),
     });
     this.listen();
-    this.openAddress();
+    if (location.hash || this.drafts.list().length > 0) this.openAddress();
     if (this.drafts.hasUnreadable && !this.notice.hasChildNodes()) this.notify(messages.unreadableDrafts);
   }
 
@@ -142,6 +153,7 @@ export class WritePage {
   }
 
   private open(draft: Draft): void {
+    this.start.remove();
     this.notice.replaceChildren();
     this.panes.classList.remove("figure-first");
     this.drafts.open(draft);
@@ -154,9 +166,9 @@ export class WritePage {
   private async loadNoteView(): Promise<void> {
     try {
       const { createNoteView } = await loadNoteBundle();
-      const engine = { check, complete, installCatalog, Player, tokens };
+      const engine = { applySettings, editFigure, check, complete, installCatalog, Player, tokens };
       const { editor, drafts, status } = this;
-      const page = { engine, editor, drafts, status, notify: this.notify.bind(this), imagesChanged: () => this.updateStatus() };
+      const page = { engine, editor, drafts, status, createForm: () => new FigureForm(() => editor.flush()), sceneOptions, notify: this.notify.bind(this), imagesChanged: () => this.updateStatus() };
       this.noteView = createNoteView(page, await this.library.load());
     } catch (error) {
       this.noteViewLoaded = undefined;
@@ -171,10 +183,10 @@ export class WritePage {
     const isNote = this.drafts.current.note !== undefined;
     this.preview.root.hidden = isNote;
     this.noteView?.tools.remove();
-    this.noteView?.preview.root.remove();
+    for (const pane of this.noteView?.panes ?? []) pane.remove();
     if (!isNote || !this.noteView) return;
     this.toolbar.root.after(this.noteView.tools);
-    this.preview.root.after(this.noteView.preview.root);
+    this.preview.root.after(...this.noteView.panes);
   }
 
   private check(text: string): Report | undefined {
@@ -193,6 +205,11 @@ export class WritePage {
   /** Never replaces the current draft. */
   private openText(text: string, note?: NoteData): void {
     this.open(this.drafts.withText(text, note));
+  }
+
+  private newNote(): void {
+    this.openText("", NEW_NOTE);
+    this.editor.focus();
   }
 
   private openPasted(text: string): void {
@@ -295,14 +312,14 @@ export class WritePage {
   /** Stores a caption or a title while it is typed. The editor gets it when its field is left. */
   private saveTyped(edit?: FigureEdit): void {
     const { text } = this.editor;
-    const edited = edit ? editFigure(text, this.library.textNamedBy(text), edit) : text;
+    const edited = edit ? editFigure(text, this.library.textNamedBy(text), edit, lang) : text;
     if (edited === undefined) this.notify(messages.fixBeforeEditing);
     else this.drafts.save(edited);
   }
 
   private editFigure(edit: FigureEdit): boolean {
     const { editor } = this;
-    const edited = editFigure(editor.text, this.library.textNamedBy(editor.text), edit);
+    const edited = editFigure(editor.text, this.library.textNamedBy(editor.text), edit, lang);
     if (edited === undefined) {
       this.notify(messages.fixBeforeEditing);
       return false;

@@ -2,25 +2,26 @@
 
 import type { FigureEdit, Report } from "wasm:editor";
 
-import { CONTROL_NAMES } from "../../elements/figure/controls.ts";
 import { element } from "../../elements/figure/dom.ts";
 import type { FigureElement } from "../../elements/figure/element.ts";
 import { describe } from "./editor.ts";
 import { type EditorActions, FigureEditor } from "./figure-editor.ts";
+import { FigureForm } from "./form.ts";
 import { messages } from "./messages.ts";
 import { sceneAt } from "./scenes.ts";
 
 interface Actions extends Pick<EditorActions, "edit" | "typed"> {
   /** Makes the editor call `show` if its text has changed. */
   flush: () => void;
+  /** Returns false, and changes nothing, if the editor has gone on from `shown`. */
+  replaceText: (shown: string, text: string) => boolean;
+  libraryText: (text: string) => string | undefined;
 }
 
 export class Preview {
   private readonly note = element("p", { class: "note" });
-  private readonly boxes = Object.keys(CONTROL_NAMES).map((value) => element("input", { type: "checkbox", value }));
-  private readonly controlWarning = element("p", { role: "status" });
-  private readonly controls = element("fieldset", { class: "reader-controls" }, element("legend", {}, messages.readerControls));
-  readonly root = element("section", { class: "preview", "aria-label": messages.preview }, this.note, this.controls);
+  private readonly form = new FigureForm(() => this.actions.flush());
+  readonly root = element("section", { class: "preview", "aria-label": messages.preview }, this.note, this.form.root);
   private editors: FigureEditor[] = [];
   /** The figure that was used last, which is the one to share. */
   private active?: FigureElement;
@@ -32,17 +33,7 @@ export class Preview {
   private keepsScene = false;
   private problems: Report["diagnostics"] = [];
 
-  constructor(private readonly actions: Actions) {
-    this.controls.append(...this.boxes.map((box) => element("label", {}, box, CONTROL_NAMES[box.value])), this.controlWarning);
-    this.controls.addEventListener("change", () => {
-      const known = this.problems.map(({ message }) => message);
-      this.edit({ controls: this.boxes.filter(({ checked }) => checked).map(({ value }) => value).join() });
-      actions.flush();
-      // On a phone, the list of warnings is far below the figure.
-      const added = this.problems.find(({ message }) => !known.includes(message));
-      if (added) this.controlWarning.append(describe(added));
-    });
-  }
+  constructor(private readonly actions: Actions) {}
 
   clear(): void {
     for (const { root } of this.editors.splice(0)) root.remove();
@@ -53,12 +44,11 @@ export class Preview {
     const { keepsScene } = this;
     this.keepsScene = false;
     this.problems = report?.diagnostics ?? [];
-    this.controlWarning.replaceChildren();
     if (!report) this.clear();
     this.sides = report?.sides ?? [];
     const isPlayable = this.sides.length > 0;
     this.note.hidden = isPlayable;
-    this.controls.hidden = this.editors.length === 0 && !isPlayable;
+    this.form.root.hidden = this.editors.length === 0 && !isPlayable;
     this.note.textContent = this.editors.length > 0 ? messages.previewOutdated : messages.previewEmpty;
     if (!isPlayable) return;
     if (this.editors.length !== this.sides.length) {
@@ -67,6 +57,7 @@ export class Preview {
       this.active = this.editors[0].figure;
     }
     this.text = text;
+    this.showForm();
     this.play((side, shown) => (keepsScene && shown ? shown : sceneAt(this.sides[side], line)));
   }
 
@@ -81,6 +72,19 @@ export class Preview {
     return this.sides.length > 0;
   }
 
+  private showForm(): void {
+    const { text, actions } = this;
+    const side = this.editors.findIndex(({ figure }) => figure === this.active);
+    this.form.show({ text, libraryText: actions.libraryText(text), side, apply: (edited, addedScene) => {
+      const known = this.problems.map(({ message }) => message);
+      this.keepsScene = actions.replaceText(text, edited);
+      actions.flush();
+      if (addedScene) void this.loaded.then(() => this.active?.go(addedScene));
+      const added = this.problems.find(({ message }) => !known.includes(message));
+      return added && describe(added);
+    } });
+  }
+
   private play(scene: (side: number, shown?: number) => number): void {
     this.loaded = Promise.all(this.editors.map(({ figure }, index) => {
       // A control that replaces the switch can't be moved to the other side and still be edited, so each side keeps its figure.
@@ -88,10 +92,7 @@ export class Preview {
       figure.setAttribute("moment", String(scene(side, figure.state?.scene)));
       figure.setAttribute("side", String(side + 1));
       return figure.play(this.text);
-    })).then(() => {
-      const shown = this.editors.at(0)?.figure.outline?.controls ?? [];
-      for (const box of this.boxes) box.checked = shown.some(({ name }) => name === box.value);
-    });
+    }));
   }
 
   private edit(edit: FigureEdit): boolean {
@@ -108,10 +109,15 @@ export class Preview {
       },
       reset: () => this.play(() => 1),
     });
-    // The controls stay within reach below the first figure.
+    // The form stays within reach below the first figure.
     if (this.root.querySelector(".editable")) this.root.append(editor.root);
-    else this.controls.before(editor.root);
-    for (const type of ["pointerdown", "focusin"]) editor.root.addEventListener(type, () => (this.active = editor.figure), true);
+    else this.form.root.before(editor.root);
+    const activate = () => {
+      if (this.active === editor.figure) return;
+      this.active = editor.figure;
+      this.showForm();
+    };
+    for (const type of ["pointerdown", "focusin"]) editor.root.addEventListener(type, activate, true);
     return editor;
   }
 }

@@ -38,14 +38,35 @@ declare module "wasm:editor" {
     | { title: string }
     | { controls: string }
     | { caption: { side: number; scene: number; text: string } }
-    | { hide: { side: number; scene: number } };
+    | { hide: { side: number; scene: number } }
+    | { add: { side: number; time: number } }
+    | { open: { side: number; scene: number } };
+
+  export interface Names {
+    brokers: string[];
+    records: string[];
+    topic: string;
+    firstOffset?: number;
+  }
+
+  export interface Form {
+    names: Names;
+    controls: string[];
+    side: number;
+    scenes: string[];
+    hasResult: boolean;
+    opening: number;
+    events: { scene: number; time: number; label: string }[];
+  }
 
   export function tokens(text: string): (TextRange & { category: string })[];
   export function complete(text: string, offset: number): Completions | undefined;
   export function check(text: string, lang: string, libraryText?: string, settings?: string, controls?: string): Report;
   export function applySettings(text: string, settings: string, before: string | null, controls: string | null): AppliedSettings | undefined;
   export function asFigure(text: string): string | undefined;
-  export function editFigure(text: string, libraryText: string | undefined, edit: FigureEdit): string | undefined;
+  export function editFigure(text: string, libraryText: string | undefined, edit: FigureEdit, lang: string): string | undefined;
+  export function figureForm(text: string, libraryText: string | undefined, side: number | undefined, hasEvents: boolean, lang: string): Form | undefined;
+  export function rename(text: string, libraryText: string | undefined, names: Names, lang: string): { Ok: string } | { Err: string };
   export function cleanFile(text: string): { Ok: string } | { Err: number };
 }
 

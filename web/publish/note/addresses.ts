@@ -1,5 +1,6 @@
 // Includes a note's images, and finds the links that lead nowhere in a page that is one file.
 
+import { figureLink } from "../../elements/figure/link.ts";
 import type { Reporter } from "./problems.ts";
 
 export const MAX_IMAGE_MEGABYTES = 50;
@@ -40,6 +41,6 @@ export class Addresses {
   }
 
   checkInternalLinks(): void {
-    for (const { anchor, line } of this.internalLinks) if (!this.anchors.has(anchor)) this.warn(line, "missingAnchor", `#${anchor}`);
+    for (const { anchor, line } of this.internalLinks) if (!this.anchors.has(anchor) && !figureLink(anchor)) this.warn(line, "missingAnchor", `#${anchor}`);
   }
 }

@@ -14,7 +14,7 @@ export function makeFigureLink({ editorUrl, lang }: Subject): HTMLElement | stri
   return editorUrl ? element("a", { href: editorUrl.replace("#", "#figure&"), target: "_blank", rel: "noopener" }, MESSAGES[lang].makeFigure) : "";
 }
 
-function scriptButton(base: string, lang: Lang): HTMLElement {
+export function scriptButton(base: string, lang: Lang): HTMLElement {
   const name = blogScriptName(lang);
   const status = element("span", { role: "status" });
   const save = async () => {

@@ -4,7 +4,7 @@ import { once } from "node:events";
 import { readFile } from "node:fs/promises";
 import { createServer } from "node:http";
 
-export const WRITE = { defaults: { path: "write.html", lang: "en", started: false } };
+export const WRITE = { defaults: { path: "write.html", hash: "figure", lang: "en", started: false } };
 
 export const SETUP = "scenario mine\ncluster brokers=3 generation=elr\ntopic orders rf=3\n";
 
@@ -56,4 +56,29 @@ export async function publish(t, page, html, headers = {}) {
   const post = await page.context().newPage();
   await post.goto(`http://127.0.0.1:${server.address().port}/`);
   return post;
+}
+
+export async function savedNote(page, destination, name) {
+  await page.getByTestId("publish").click();
+  await page.getByRole("radio", { name: destination }).check();
+  return download(page, name);
+}
+
+async function listen(t, respond) {
+  const server = createServer(respond);
+  await once(server.listen(0, "127.0.0.1").unref(), "listening");
+  t.after(() => server.close().closeAllConnections());
+  return `http://127.0.0.1:${server.address().port}/`;
+}
+
+/** An imitation of Tistory: the skin's uploads are in one flat folder on another origin, and `./images/` leads there. */
+export async function openBlog(t, page, file, snippet) {
+  const requests = [];
+  const uploads = await listen(t, ({ url }, response) => {
+    requests.push(url);
+    response.writeHead(url === `/skin/images/${file.name}` ? 200 : 404, { "content-type": "text/javascript" }).end(file.content);
+  });
+  const head = snippet.replaceAll('"./images/', `"${uploads}skin/images/`);
+  const visit = (post) => publish(t, page, `<html lang="en"><head>${head}</head><article>${post}</article>`);
+  return { visit, requests };
 }

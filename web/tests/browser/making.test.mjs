@@ -1,14 +1,12 @@
 // From playing to a post: an author makes a figure without the scenario language, and publishes it.
 
 import assert from "node:assert/strict";
-import { once } from "node:events";
-import { createServer } from "node:http";
 import { test } from "node:test";
 
 import { unzipSync } from "fflate";
 import MarkdownIt from "markdown-it";
 
-import { copy, download, publish, SETUP, WRITE, write, written } from "./author.mjs";
+import { copy, download, openBlog, publish, savedNote, SETUP, WRITE, write, written } from "./author.mjs";
 import { assertAccessible } from "./axe.mjs";
 import { useBrowser } from "./browser.mjs";
 import { crash, toSecond } from "./reader.mjs";
@@ -21,25 +19,6 @@ const TITLE = '두 대가 멈추면 "<i>"';
 const shows = (root, selector, hasText) => root.locator(selector, { hasText }).first().waitFor();
 const state = (page) => page.locator("highwater-figure").first().evaluate((figure) => figure.state);
 const escapeHtml = new MarkdownIt().utils.escapeHtml;
-
-async function listen(t, respond) {
-  const server = createServer(respond);
-  await once(server.listen(0, "127.0.0.1").unref(), "listening");
-  t.after(() => server.close().closeAllConnections());
-  return `http://127.0.0.1:${server.address().port}/`;
-}
-
-/** An imitation of Tistory: the skin's uploads are in one flat folder on another origin, and `./images/` leads there. */
-async function openBlog(t, page, file, snippet) {
-  const requests = [];
-  const uploads = await listen(t, ({ url }, response) => {
-    requests.push(url);
-    response.writeHead(url === `/skin/images/${file.name}` ? 200 : 404, { "content-type": "text/javascript" }).end(file.content);
-  });
-  const head = snippet.replaceAll('"./images/', `"${uploads}skin/images/`);
-  const visit = (post) => publish(t, page, `<html lang="en"><head>${head}</head><article>${post}</article>`);
-  return { visit, requests };
-}
 
 const codeBlock = (text) => `<pre id="code_1" class="bash" data-ke-language="bash" data-ke-type="codeblock"><code>${escapeHtml(text)}</code></pre>`;
 
@@ -111,7 +90,7 @@ test("two crashes by hand become a figure with a Korean caption, on a site, in a
   await page.getByRole("button", { name: "새 노트" }).click();
   await page.keyboard.insertText("\n끝. <!-- 비공개 -->");
   const note = await written(page);
-  const archive = await download(page, "이미지와 함께 저장");
+  const archive = await savedNote(page, "velog", "이미지와 함께 저장");
   const files = unzipSync(archive.content);
   assert.deepEqual(Object.keys(files), ["images/note-1.gif", "note.md"]);
   const markdown = Buffer.from(files["note.md"]).toString();
@@ -176,7 +155,7 @@ test("a control that adds a warning shows it beside its checkbox, and the draft 
   const { page } = await open(t);
   await write(page, 'scenario mine\ntitle "Broker \\"2\\" stops"\ncontrols acks\ncluster brokers=3 kafka=4.1\ntopic orders rf=3 min=2\nproduce m1\nuntil acked m1\nstop 2 crash\nwait 20s\n');
   await shows(page, "select", 'Broker "2" stops');
-  assert.equal(await page.locator(".reader-controls p").textContent(), "");
-  await page.getByRole("checkbox", { name: "replication.factor" }).check();
-  await shows(page, ".reader-controls p", "rf=");
+  assert.equal(await page.locator(".reader-controls p").count(), 0);
+  await page.getByRole("checkbox", { name: "unclean election" }).check();
+  await shows(page, ".reader-controls p", "No value of unclean");
 });

@@ -9,7 +9,7 @@ import { pathToFileURL } from "node:url";
 
 import { unzipSync } from "fflate";
 
-import { download, SETUP, WRITE, write, written } from "./author.mjs";
+import { download, savedNote, SETUP, WRITE, write, written } from "./author.mjs";
 import { useBrowser } from "./browser.mjs";
 import { embeddedImages, PHOTO_NOTE, PHOTOS } from "../support/photos.mjs";
 
@@ -36,7 +36,7 @@ function openFiles(page, files) {
 }
 
 async function openSaved(t, page) {
-  const { name, content } = await download(page, /HTML/);
+  const { name, content } = await savedNote(page, /Link or file|링크/, /HTML/);
   const folder = mkdtempSync(join(tmpdir(), "highwater-note-"));
   t.after(() => rmSync(folder, { recursive: true }));
   writeFileSync(join(folder, name), content);
@@ -49,7 +49,7 @@ test("a pasted Korean note gets a figure, whose slider works in the saved file; 
   const { page } = await withPolicy.open(t, { lang: "ko", width: 390 });
   await paste(page, "# 복제 노트\n\n<!-- 비공개 메모 -->\n\n![](그림/구성.svg)\n\n| 설정 | 이유 |\n|--:|---|\n| `unclean.leader.election.enable` | 뒤처진 레플리카가 리더가 되면 레코드가 유실된다 |");
   await shows(page, ".problems li", /^5행이미지 그림\/구성.svg/);
-  await page.getByTestId("save-html").click();
+  await page.getByTestId("publish").click();
   await shows(page, ".banner", "오류를 먼저 고쳐야");
   await openFiles(page, { ["구성.svg".normalize("NFD")]: IMAGE });
   await showsImage(page);
@@ -57,7 +57,8 @@ test("a pasted Korean note gets a figure, whose slider works in the saved file; 
   await page.getByTestId("insert-figure").click();
   await page.getByRole("searchbox").fill("two-brokers-down");
   await page.locator(".picker > div button").first().click();
-  assert.match(await written(page), /\|\n\n```hw\nscenario two-brokers-down\ncontrols rf.*\n```\n$/);
+  assert.match(await written(page), /\|\n\n```hw\nscenario two-brokers-down\n```\n$/);
+  await page.getByRole("checkbox", { name: "replication.factor" }).check();
   await page.locator("iframe").scrollIntoViewIfNeeded();
   await preview(page).locator("[name=rf]").waitFor();
   assert.equal(await page.evaluate(() => document.documentElement.scrollWidth), 390);
@@ -169,20 +170,21 @@ test("a note is not called saved before its images are, and keeps an image that 
   await showsImage(page);
 });
 
-test("an unclear comment stops both exports at its line, and a draft is saved only on request", async (t) => {
+test("an unclear comment stops publishing at its line, and a draft is published only on request", async (t) => {
   const { page } = await open(t);
   const downloads = [];
   page.on("download", (file) => downloads.push(file.suggestedFilename()));
   await paste(page, "# Note\n\nText");
   for (const [text, message] of [["# Note\n\nPress ` then %%secret%% and `a`.", "Fix the error in line 3"], ["---\ndraft: true\n---\nText", "as unpublished"]]) {
     await write(page, text);
-    for (const name of ["Save HTML", "Save with pictures"]) {
-      await page.getByTestId("notice").getByRole("button", { name: "Dismiss" }).click();
-      await page.getByRole("button", { name }).click();
-      await shows(page, ".banner", message);
-    }
+    await page.getByTestId("notice").getByRole("button", { name: "Dismiss" }).click();
+    await page.getByTestId("publish").click();
+    await shows(page, ".banner", message);
+    assert.equal(await page.getByRole("dialog").count(), 0);
   }
-  await download(page, "Save anyway");
+  await page.getByRole("button", { name: "Publish anyway" }).click();
+  await page.getByRole("radio", { name: "velog" }).check();
+  await download(page, "Save with pictures");
   assert.deepEqual(downloads, ["note.zip"]);
 });
 
@@ -199,7 +201,7 @@ test("exported photos have no metadata, and are shown as in the preview", async 
   })));
   const expected = await drawn(preview(page));
   assert.match(expected.at(-1), /^8×16/);
-  const { "photos.md": markdown, ...files } = unzipSync((await download(page, "Save with pictures")).content);
+  const { "photos.md": markdown, ...files } = unzipSync((await savedNote(page, "velog", "Save with pictures")).content);
   const saved = await openSaved(t, page);
   assert.deepEqual(await drawn(saved), expected);
   const images = [...embeddedImages(await saved.content()), ...embeddedImages(Buffer.from(markdown).toString()), ...Object.values(files)];

@@ -66,6 +66,7 @@ test("every other page starts", async (t) => {
       await page.getByTestId("summary").click();
       await page.getByTestId("tradeoff").waitFor();
     } else if (path === "write.html") {
+      await page.getByTestId("start-figure").click();
       await page.getByTestId("share").click();
       await page.getByRole("radio", { name: "velog" }).check();
       await page.locator("dialog img").evaluate((image) => image.decode());

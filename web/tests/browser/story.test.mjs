@@ -44,7 +44,7 @@ for (const lang of ["ko", "en"]) {
     assert.match(await page.locator("h1").innerText(), /\?$/);
     const { bottom } = await page.locator("highwater-figure").first().evaluate((figure) => figure.getBoundingClientRect().toJSON());
     assert.ok(bottom <= 768, `the figure ends at ${bottom}`);
-    await page.locator("kbd.next button").click();
+    await page.locator("kbd a[href='#scene-next']").click();
     assert.equal((await state(page.locator("highwater-figure").first())).scene, 3);
   });
 
@@ -53,9 +53,11 @@ for (const lang of ["ko", "en"]) {
     atLeast(1, await page.locator(CHAPTERS.map((chapter) => `#${chapter} kbd`).join()).all());
     for (const chapter of CHAPTERS) {
       const figure = await figureOf(page, chapter);
-      const buttons = await figure.locator("button").allInnerTexts();
-      for (const name of await page.locator(`#${chapter} kbd`).allInnerTexts()) {
-        assert.ok(buttons.some((text) => text.replace(" ❯", "") === name), `${chapter}: ${name} is none of ${buttons}`);
+      for (const link of await page.locator(`#${chapter} kbd a:not([href="#scene-next"])`).all()) {
+        const button = figure.getByRole("button", { name: await link.innerText(), exact: true });
+        assert.equal(await button.getAttribute("aria-pressed"), "false", chapter);
+        await link.click();
+        await button.and(page.locator("[aria-pressed=true]")).waitFor();
       }
     }
   });
@@ -112,7 +114,7 @@ test("the loss that the story tells is the figure's own, and so is the rescue", 
     await figure.evaluate((element) => element.go(99));
     assert.equal(await lost(), true, `${chapter}: lost`);
     // The text says what to press, and that can be pressed as well.
-    await page.locator(`#${chapter} kbd button`).click();
+    await page.locator(`#${chapter} kbd a`).click();
     assert.equal(await lost(), false, `${chapter}: kept`);
   }
 });

@@ -71,12 +71,12 @@ const VISITS: Visit[] = [
   { name: "Learn's first part, every figure", path: "learn.html", budget: 1250, use: useFigures },
   { name: "scenario page", path: "ko/two-crashes.html", budget: 1200, use: useFigures },
   { name: "figure on another site", path: EMBEDDING_PAGE, budget: 1200, use: useFigures },
-  { name: "playground with its table", path: "index.html?details=1", budget: 1520, use: waitForTable },
+  { name: "playground with its table", path: "index.html?details=1", budget: 1550, use: waitForTable },
   { name: "a scenario, an answer and a search", path: "index.html?details=1#two-crashes", budget: 2900, use: askAndSearch, moduleCount: 2 },
-  { name: "the playground and a picture of it", path: "index.html?details=1", budget: 2900, use: sharePicture, moduleCount: 2 },
-  { name: "the editor and Share", path: "write.html", budget: 1400, use: share },
+  { name: "the playground and a picture of it", path: "index.html?details=1", budget: 2950, use: sharePicture, moduleCount: 2 },
+  { name: "the editor and Share", path: "write.html#figure", budget: 1450, use: share },
   // The sandboxed preview can't share the page's module.
-  { name: "a note with a figure", path: "write.html", budget: 2950, use: previewNote, moduleCount: 2 },
+  { name: "a note with a figure", path: "write.html#figure", budget: 3000, use: previewNote, moduleCount: 2 },
   { name: "before.html with a report", path: "before.html", budget: 1750, use: assessExample },
   { name: "the manual and a search of the site", path: "docs/ko/index.html", budget: 250, use: search, moduleCount: 0 },
 ];

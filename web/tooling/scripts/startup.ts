@@ -49,7 +49,7 @@ const TARGETS: Target[] = [
   { ...PLAYGROUND, note: ", the crash", hasMotion: true, button: "#early-next:not([hidden]), [data-testid=crash-leader], [data-testid=to-result]", effect: "[aria-current=step]" },
   { ...PLAYGROUND, note: ", with its table", effect: "[data-testid=tradeoff], [data-testid=summary] span:not(:empty)" },
   // The editor has no main button. It works once its preview is drawn.
-  { path: "write.html", picture: ".picture svg", button: "body", effect: ".picture svg" },
+  { path: "write.html#figure", picture: ".picture svg", button: "body", effect: ".picture svg" },
   { path: "before.html", picture: "form", button: "#example", effect: "#answer h2" },
 ];
 const LINKS: Link[] = [{ megabits: 1.6, latencyMs: 150 }, { megabits: 20, latencyMs: 20 }];

@@ -146,6 +146,8 @@ pub enum WaitsFor {
     Brokers {
         needed: u8,
         ids: [Option<u32>; 4],
+        /// What sentences call those, with spaces between them. It is empty if that does not fit.
+        labels: ArrayString<ZONE_NAME_MAX>,
     },
     /// The return of a zone in which every node is down. It can hold the majority of the controllers, and replicas that a
     /// partition needs for its minimum.
@@ -203,7 +205,11 @@ impl WaitsFor {
                 let mut ids = down.iter().map(|id| state.node_ids().get(id));
                 let first = std::array::from_fn(|_| ids.next());
                 let ids = if ids.next().is_none() { first } else { [None; 4] };
-                WaitsFor::Brokers { needed: needed as u8, ids }
+                let labels = Vec::from_iter(
+                    down.iter().filter(|_| ids[0].is_some()).map(|id| state.node_ids().label(id)),
+                );
+                let labels = ArrayString::from(&labels.join(" ")).unwrap_or_default();
+                WaitsFor::Brokers { needed: needed as u8, ids, labels }
             }
         }
     }

@@ -106,8 +106,8 @@ impl WaitsFor {
     #[must_use]
     pub fn text(self, lang: Lang) -> String {
         match self {
-            WaitsFor::Brokers { needed, ids } => {
-                let ids = Vec::from_iter(ids.iter().flatten().map(u32::to_string));
+            WaitsFor::Brokers { needed, labels, .. } => {
+                let ids = Vec::from_iter(labels.split_whitespace().map(str::to_owned));
                 match (&ids[..], usize::from(needed)) {
                     ([], 1) => words::until_any_broker(lang),
                     ([], count) => words::until_brokers(lang, count),

@@ -184,7 +184,7 @@ pub(super) fn draw(canvas: &mut Canvas<'_>) {
 
 /// The name with the status below it, or after it in a low box.
 fn labels(diagram: &Diagram<'_>, node: Node, status: &Status, area: Box4) -> Vec<Shape> {
-    let names = [diagram.locale.heading(node), node.name(&diagram.locale.ids)];
+    let names = [diagram.locale.heading(node), diagram.locale.short_name(node)];
     let title = Line::first(&names[..1], Style::Title, area.w - 16).filter(|_| area.h >= 44);
     let Some(name) = title.or_else(|| Line::fit(&names, Style::Strong, area.w)) else {
         return Vec::new();

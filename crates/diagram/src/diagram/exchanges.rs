@@ -139,9 +139,10 @@ fn each_known_end(diagram: &Diagram<'_>, ends: &[(u8, Option<u32>)], lang: Lang)
         });
         marks::known_ends(lang, Vec::from_iter(entries).join(", "))
     };
+    let prefix = if diagram.locale.ids.names().is_empty() { "b" } else { "" };
     vec![
-        list(&|id| diagram.locale.broker(id).to_ascii_lowercase()),
-        list(&|id| format!("b{}", diagram.locale.id(BrokerId(id)))),
+        list(&|id| diagram.locale.lower_heading(Node::Broker(BrokerId(id)))),
+        list(&|id| format!("{prefix}{}", diagram.locale.id(BrokerId(id)))),
     ]
 }
 

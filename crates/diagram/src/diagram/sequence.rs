@@ -53,7 +53,7 @@ impl Sequence {
         for (node, since) in self.nodes.iter().zip(running_since) {
             lines.extend(since.map(|top| lifeline(*node, top, y)));
             let name =
-                Line::fit(&[locale.heading(*node), node.name(&locale.ids)], Style::Strong, pitch);
+                Line::fit(&[locale.heading(*node), locale.short_name(*node)], Style::Strong, pitch);
             rows.extend(name.map(|name| name.centred((x(*node), NOTE / 2))));
         }
         let part = Part {

@@ -58,7 +58,7 @@ pub(super) fn session_owner(diagram: &Diagram<'_>) -> String {
 /// Wordings of a broker's session, the longest first. Only a compact diagram drops the setting's name before the words.
 pub(super) fn session_wordings(diagram: &Diagram<'_>, session: &RunningTimeout) -> Vec<String> {
     let (lang, setting, time) = (diagram.locale.lang, session.setting, time(diagram, session));
-    let broker = diagram.locale.heading(session.node).to_ascii_lowercase();
+    let broker = diagram.locale.lower_heading(session.node);
     let words = marks::no_heartbeat_from(lang, broker, &time);
     let with_setting = [format!("{words} ({setting})"), format!("{setting}: {time}")];
     let with_setting = with_setting.into_iter().filter(|_| !diagram.is_compact);

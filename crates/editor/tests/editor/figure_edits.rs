@@ -194,3 +194,24 @@ fn a_figure_shows_writes_succeed_wherever_its_result_says_so() {
         assert!(result.contains("resume") || result.contains("until broker"), "{result}");
     }
 }
+
+#[test]
+fn a_slider_stops_before_the_values_at_which_the_faults_have_no_broker() {
+    let offer = |text: &str, names: &str| {
+        edit_figure(text, &FigureEdit::Controls(names.to_owned())).unwrap()
+    };
+    let text = offer(BY_HAND, "rf");
+    assert!(text.contains("slider rf from 3 to 5\n"), "{text}");
+    assert_eq!(warnings(&text), [""; 0]);
+    assert_eq!(offer(&text, ""), BY_HAND);
+}
+
+#[test]
+fn each_restart_by_hand_has_a_scene() {
+    let text = BY_HAND.replace(
+        "wait 1min",
+        "wait 15s\nstart last-follower-1\nwait 15s\nstart follower-2\nwait 1min",
+    );
+    let scenes = on_side(&as_figure(&text).unwrap(), 0);
+    assert_eq!(scenes.iter().filter(|it| it.contains("다시 기동")).count(), 2, "{scenes:?}");
+}

@@ -1,5 +1,6 @@
 //! Moves each control as a reader would, and compares the two runs.
 
+use std::ops::RangeInclusive;
 use std::rc::Rc;
 
 use highwater_assessment::assessment::Measure;
@@ -11,6 +12,7 @@ use highwater_scenario::budget::WORK_MAX;
 use highwater_scenario::condition::Claim;
 use highwater_scenario::roles::{Guard, TemplateKind};
 use highwater_scenario::settings::Setting;
+use highwater_scenario::sweep::RF_MAX;
 use highwater_scenario::{Action, Settings, Timeline};
 
 use super::script;
@@ -50,6 +52,29 @@ pub(super) fn check(
         (problem.line, author::under(lang, problem.positions.join(", "), problem.message))
     }));
     warnings
+}
+
+/// The values of a slider, around its own, at which the script does what it says in each run.
+pub(super) fn playable_values(runs: &[&Timeline], control: Setting) -> Option<RangeInclusive<u32>> {
+    let mut check = Check { line: 0, lang: Lang::En, work: 0, problems: Vec::new() };
+    let own = Vec::from_iter(runs.iter().flat_map(|run| played_values(control, run)));
+    let (mut least, mut most) = (*own.iter().min()?, *own.iter().max()?);
+    let mut is_playable = |value| {
+        runs.iter().all(|before| {
+            let settings =
+                before.settings().with(control, Some(value)).without_defaults(before.model());
+            check.play(before, settings).is_none_or(|now| {
+                check.problem(control, [before, &now], &Comparison::of_runs(before, &now)).is_none()
+            })
+        })
+    };
+    while least > 1 && is_playable(least - 1) {
+        least -= 1;
+    }
+    while most < RF_MAX.into() && is_playable(most + 1) {
+        most += 1;
+    }
+    Some(least..=most)
 }
 
 struct Check {

@@ -61,6 +61,7 @@ pub(crate) fn put(page: &mut Page) {
         A::EndOfLine => [A::EndOfLine],
         A::Slug => [A::Slug],
         A::Rack => [A::Rack],
+        A::BrokerName => [A::BrokerName],
         A::Throttle => [A::Throttle],
         A::Text => [A::Text],
         A::TopicName => [A::TopicName],

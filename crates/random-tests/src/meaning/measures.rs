@@ -137,7 +137,7 @@ impl<'a> Measured<'a> {
         );
         let any = |holds: &dyn Fn(PartitionId) -> bool| state.data_partitions().any(holds);
         match wait {
-            WaitsFor::Brokers { needed, ids } => {
+            WaitsFor::Brokers { needed, ids, .. } => {
                 usize::from(needed) <= down.len()
                     && ids.iter().flatten().all(|id| down.contains(id))
             }

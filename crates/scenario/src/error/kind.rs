@@ -11,6 +11,8 @@ pub enum Kind {
     Slug,
     /// The name of a rack.
     Rack,
+    /// The name of a broker.
+    BrokerName,
     /// A replication rate.
     Throttle,
     /// A text in double quotes.
@@ -63,6 +65,7 @@ impl fmt::Display for Kind {
         f.write_str(match self {
             Kind::EndOfLine => "the end of the line",
             Kind::Rack => "a rack name of up to 40 letters, digits and . _ - /",
+            Kind::BrokerName => "a name for each broker, of up to 20 letters, digits and . _ -",
             Kind::Throttle => "1 to 1000 records per second or minute, as 5/s or 6/min",
             Kind::Size => "a size with its unit, such as 500GB or 1GiB, up to 1000TB",
             Kind::Speed => {

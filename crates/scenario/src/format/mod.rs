@@ -48,7 +48,9 @@ impl fmt::Display for MomentEdit {
             write!(head, " nth={}", self.id.nth)?;
         }
         let restriction = restriction(&self.statement);
-        let Some(caption) = self.caption() else { return write!(f, "{head} hide{restriction}") };
+        let Some(caption) = self.caption() else {
+            return write!(f, "{head} {}{restriction}", self.kind.word());
+        };
         let mut out = String::new();
         write_text(&mut out, &format!("{head} say"), caption, &restriction, false)?;
         f.write_str(out.trim_end())
@@ -128,6 +130,9 @@ fn write_scenario(out: &mut String, scenario: &Scenario) -> fmt::Result {
     if !scenario.controls.is_empty() {
         let names: Vec<&str> = scenario.controls.iter().map(|control| control.key()).collect();
         writeln!(out, "controls {}", names.join(","))?;
+    }
+    for (setting, values) in &scenario.sliders {
+        writeln!(out, "slider {} from {} to {}", setting.key(), values.start(), values.end())?;
     }
     write_choices(out, "hide", &scenario.hidden, Concept::NAMES)?;
     write_choices(out, "show", &scenario.details, Detail::NAMES)?;

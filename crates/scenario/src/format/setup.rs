@@ -69,6 +69,12 @@ pub(super) fn write_cluster(out: &mut String, scenario: &Scenario) -> fmt::Resul
         (Setting::ControllerRacks, _) if !config.controller_racks.is_empty() => {
             Some(config.controller_racks.join(","))
         }
+        (Setting::Names, _) if !config.node_ids.names().is_empty() => {
+            let count = config.brokers.len();
+            let own = config.brokers.iter().map(|id| config.node_ids.label(*id));
+            let further = config.node_ids.names().iter().skip(count).map(ToString::to_string);
+            Some(Vec::from_iter(own.chain(further)).join(","))
+        }
         (Setting::Placement, _) => scenario.placement.map(|seed| seed.to_string()),
         _ => None,
     })?;

@@ -83,6 +83,7 @@ impl Scenario {
             about: Text::default(),
             contrast: None,
             controls: Vec::new(),
+            sliders: Vec::new(),
             hidden: Vec::new(),
             details: Vec::new(),
             moment_edits: Vec::new(),

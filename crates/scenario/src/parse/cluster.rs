@@ -11,16 +11,17 @@ use highwater_protocol::version::{Release, VersionError};
 use super::cursor::{Cursor, Parsed};
 use super::settings::Pairs;
 use super::setup::{missing, wrong};
-use crate::error::{Alternative, Kind, Problem};
+use crate::error::{Alternative, Kind, Problem, ScenarioError};
 use crate::model::ClusterSetup;
 use crate::settings::{ChoiceError, Field, MOST_BROKERS, Scope, Setting, Settings};
 
 /// The longest name of a rack, in characters.
 const RACK_NAME_MAX: usize = 40;
+const BROKER_NAME_MAX: usize = 20;
 
 pub(super) fn read(cursor: &mut Cursor<'_>) -> Parsed<ClusterSetup> {
     let (mut ids, mut version, mut placement) = (None, Settings::NONE, None);
-    let (mut voters, mut is_static) = (None, None);
+    let (mut voters, mut is_static, mut names) = (None, None, None);
     let mut config = ClusterConfig::default();
     let mut settings = Pairs::new(Setting::accepted_by(Scope::Cluster));
     while let Some(setting) = settings.next(cursor)? {
@@ -33,6 +34,7 @@ pub(super) fn read(cursor: &mut Cursor<'_>) -> Parsed<ClusterSetup> {
             Setting::ClientVersion => config.client_release = Some(client_release(cursor)?),
             Setting::Controllers => voters = Some(cursor.value_as::<usize>(setting)?),
             Setting::Placement => placement = Some(cursor.value(setting)?),
+            Setting::Names => names = Some(broker_names(cursor)?),
             Setting::Racks => config.racks = racks(cursor)?,
             Setting::ControllerRacks => config.controller_racks = racks(cursor)?,
             Setting::ProcessRoles => config.is_combined = is_combined(cursor)?,
@@ -82,6 +84,11 @@ pub(super) fn read(cursor: &mut Cursor<'_>) -> Parsed<ClusterSetup> {
         return Err(missing(cursor, Setting::Racks.row().text));
     }
     let ClusterConfig { brokers, node_ids, timings, .. } = ClusterSetup::new(ids, kafka).config;
+    let node_ids = match names {
+        Some((names, too_few)) if names.len() < brokers.len() => return Err(too_few),
+        Some((names, _)) => node_ids.named(&brokers, names),
+        None => node_ids,
+    };
     let config = ClusterConfig { kafka, brokers, node_ids, timings, ..config };
     Ok(ClusterSetup { voters, is_static, placement, config })
 }
@@ -140,6 +147,25 @@ fn node_ids(cursor: &mut Cursor<'_>) -> Parsed<Vec<u32>> {
         [0..SINGLE_ID_MIN] => Err(bad_count),
         _ => Ok(ids),
     }
+}
+
+/// `A,B,C`, and the error for the case that the cluster has more brokers.
+fn broker_names(cursor: &mut Cursor<'_>) -> Parsed<(Vec<Rc<str>>, ScenarioError)> {
+    let mut names = Vec::<Rc<str>>::new();
+    while names.is_empty() || cursor.takes_comma() {
+        let spot = cursor.word(Kind::BrokerName)?;
+        let is_allowed = |c: char| c.is_ascii_alphanumeric() || !c.is_ascii() || "._-".contains(c);
+        if !spot.text.chars().all(is_allowed) || spot.text.chars().count() > BROKER_NAME_MAX {
+            return Err(wrong(cursor, spot, Kind::BrokerName));
+        } else if names.iter().any(|name| **name == *spot.text) {
+            return Err(cursor.fail_at(spot, Problem::Repeated { before: cursor.line }));
+        }
+        names.push(spot.text.into());
+    }
+    Ok((
+        names,
+        cursor.unexpected(vec![Alternative::Word(","), Alternative::Kind(Kind::BrokerName)]),
+    ))
 }
 
 /// `a,b,c`

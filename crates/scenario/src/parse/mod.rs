@@ -227,6 +227,7 @@ impl ScenarioReader<'_> {
             title: draft.title,
             about: draft.about,
             contrast: draft.contrast.map(|given| given.value),
+            sliders: draft.sliders,
             controls: draft.controls.map(|given| given.value).unwrap_or_default(),
             hidden: draft.hidden,
             details: draft.details,

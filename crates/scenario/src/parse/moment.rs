@@ -1,4 +1,4 @@
-//! `moment TIME [nth=N] say [LANGUAGE] "…"` and `moment TIME [nth=N] hide`, which may appear anywhere.
+//! `moment TIME [nth=N] say [LANGUAGE] "…"` and `moment TIME [nth=N] hide|add|open`, which may appear anywhere.
 
 use super::MOST_LINES;
 use super::actions::restriction_and_end;
@@ -7,7 +7,7 @@ use super::templates::merge_translation;
 use crate::budget::RUN_MAX;
 use crate::error::Problem;
 use crate::model::Statement;
-use crate::moment_edit::{MomentEdit, MomentId};
+use crate::moment_edit::{EditKind, MomentEdit, MomentId};
 use crate::script::{Action, Text};
 
 /// Reads the rest of the line into `edits`.
@@ -19,18 +19,23 @@ pub(super) fn read(mut cursor: Cursor<'_>, edits: &mut Vec<MomentEdit>) -> Parse
         id.nth = cursor.number(1, MOST_LINES)?;
     }
     let mut text = Text::default();
-    if cursor.choice(&[("say", true), ("hide", false)])? {
+    let [add, hide, open] =
+        [EditKind::Add, EditKind::Caption, EditKind::Open].map(|kind| (kind.word(), Some(kind)));
+    let kind = cursor.choice(&[("say", None), hide, add, open])?;
+    if kind.is_none() {
         let (language, words) = super::text::read(&mut cursor)?;
         text.set(language, words);
     }
+    let kind = kind.unwrap_or(EditKind::Caption);
     let (generations, under) = restriction_and_end(&mut cursor, &[])?;
     let statement =
         Statement { generations, under, ..Statement::on_line(cursor.line, Action::Say(text)) };
     let same = edits.iter_mut().find(|edit| {
-        (edit.id, edit.statement.generations, edit.statement.under) == (id, generations, under)
+        (edit.id, edit.kind, edit.statement.generations, edit.statement.under)
+            == (id, kind, generations, under)
     });
     let Some(same) = same else {
-        edits.push(MomentEdit { id, statement });
+        edits.push(MomentEdit { id, kind, statement });
         return Ok(());
     };
     if same.caption().is_some() && merge_translation(&mut same.statement.action, &statement.action)

@@ -3,6 +3,7 @@
 //! Each function reads one line into a draft; what lines have to do with each other is looked at
 //! in [`super::finish`].
 
+use std::ops::RangeInclusive;
 use std::rc::Rc;
 
 use highwater_engine::config::ClusterConfig;
@@ -20,7 +21,7 @@ use crate::concept::{Concept, Detail};
 use crate::error::{Alternative, Kind, Problem, ScenarioError};
 use crate::model::ClusterSetup;
 use crate::script::Text;
-use crate::settings::{Encoded, Field, Scope, Setting, Settings};
+use crate::settings::{Encoded, Field, MOST_BROKERS, Scope, Setting, Settings};
 
 /// A statement that sets the cluster up.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -30,6 +31,7 @@ pub(crate) enum SetupHead {
     About,
     Contrast,
     Controls,
+    Slider,
     Hide,
     Show,
     Cluster,
@@ -47,6 +49,7 @@ pub(crate) const SETUP_HEADS: &[(&str, SetupHead)] = &[
     ("about", SetupHead::About),
     ("contrast", SetupHead::Contrast),
     ("controls", SetupHead::Controls),
+    ("slider", SetupHead::Slider),
     ("hide", SetupHead::Hide),
     ("show", SetupHead::Show),
     ("cluster", SetupHead::Cluster),
@@ -81,6 +84,7 @@ pub(crate) struct Draft<'t> {
     pub(crate) about: Text,
     pub(crate) contrast: Option<Given<[Settings; 2]>>,
     pub(crate) controls: Option<Given<Vec<Setting>>>,
+    pub(crate) sliders: Vec<(Setting, RangeInclusive<u32>)>,
     pub(crate) hidden: Vec<Concept>,
     pub(crate) details: Vec<Detail>,
     pub(crate) cluster: Option<Given<ClusterSetup>>,
@@ -102,6 +106,7 @@ impl<'t> Draft<'t> {
             about: Text::default(),
             contrast: None,
             controls: None,
+            sliders: Vec::new(),
             hidden: Vec::new(),
             details: Vec::new(),
             cluster: None,
@@ -126,6 +131,7 @@ impl<'t> Draft<'t> {
             SetupHead::Title | SetupHead::About => self.text(head, cursor),
             SetupHead::Contrast => self.read_contrast(cursor),
             SetupHead::Controls => self.read_controls(cursor),
+            SetupHead::Slider => self.read_slider(cursor),
             SetupHead::Hide => {
                 choices(&mut cursor, Concept::NAMES).map(|it| self.hidden.extend(it))
             }
@@ -180,6 +186,17 @@ impl<'t> Draft<'t> {
             choices(&mut cursor, &Setting::control_names()).map_err(guess::explain_control)?;
         self.controls = Some(Given { value: controls, line: cursor.line });
         Ok(())
+    }
+
+    /// `rf from 3 to 5`
+    fn read_slider(&mut self, mut cursor: Cursor<'_>) -> Parsed<()> {
+        let setting = cursor
+            .choice(&[("rf", Setting::ReplicationFactor), ("min", Setting::MinInsyncReplicas)])?;
+        cursor.choice(&[("from", ())])?;
+        let least = cursor.number(1, MOST_BROKERS)?;
+        cursor.choice(&[("to", ())])?;
+        self.sliders.push((setting, least..=cursor.number(least, MOST_BROKERS)?));
+        cursor.end(Vec::new())
     }
 
     /// `generation=hw,kip101` or `generation=hw generation=kip101`: one setting and two values of it.

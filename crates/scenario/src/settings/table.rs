@@ -144,6 +144,7 @@ settings! {
     ProcessRoles: cluster("process.roles", List("broker,controller"), Field::Other).default(Value("broker"));
     Racks: cluster("broker.rack", List("a,b,c"), Field::Other);
     ControllerRacks: cluster("controller.rack", List("a,b,c"), Field::Other);
+    Names: cluster("names", List("A,B,C"), Field::Other);
     RackDelay: cluster("rack.delay.ms", Number(0, RACK_DELAY_MAX), field!(Cluster.rack_delay));
     LogDirs: cluster("log.dirs", Number(1, LOG_DIRS_MAX as u32), field!(Cluster.log_dirs));
     NetworkSpeed: cluster("network.speed", List("125MB/s"), Field::Limit(Limit::NetworkSpeed));

@@ -2,8 +2,8 @@
 
 use highwater_scenario::Timeline;
 
-/// The captions of some runs in both languages, in lower case.
-pub struct Captions(Vec<String>);
+/// The captions of some runs in both languages, and the names of their brokers, all in lower case.
+pub struct Captions(Vec<String>, Vec<String>);
 
 impl Captions {
     #[must_use]
@@ -13,6 +13,10 @@ impl Captions {
             texts
                 .flat_map(|(_, text)| [text.english(), text.korean()])
                 .map(str::to_ascii_lowercase)
+                .collect(),
+            runs.iter()
+                .flat_map(|run| run.last().node_ids().names())
+                .map(|name| name.to_ascii_lowercase())
                 .collect(),
         )
     }
@@ -34,10 +38,15 @@ impl Captions {
     pub(super) fn name_replicas(&self) -> bool {
         let has_id = |caption: &String| {
             ["broker ", "brokers ", "브로커 "].iter().any(|term| {
-                caption
-                    .split(term)
-                    .skip(1)
-                    .any(|rest| rest.starts_with(|next: char| next.is_ascii_digit()))
+                caption.split(term).skip(1).any(|rest| {
+                    let is_name = |name| {
+                        rest.strip_prefix(name).is_some_and(|it: &str| {
+                            !it.starts_with(|next: char| next.is_ascii_alphabetic())
+                        })
+                    };
+                    rest.starts_with(|next: char| next.is_ascii_digit())
+                        || self.1.iter().any(is_name)
+                })
             })
         };
         self.0.iter().any(has_id)

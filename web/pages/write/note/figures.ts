@@ -4,7 +4,8 @@ import type * as wasm from "wasm:editor";
 
 import { figureWithPoster, type Poster } from "../../../publish/export/html.ts";
 import { escapeHtml, tag } from "../../../publish/export/markup.ts";
-import { openPlayer } from "../../../elements/figure/open.ts";
+import { usePlayer } from "../../../elements/figure/open.ts";
+import { statementsOf } from "../../../elements/figure/statements.ts";
 import { type FigureSource, resolveBlock } from "../../../publish/note/library.ts";
 import { parseAttributes, toRenderOptions } from "../../../npm/src/attributes.ts";
 import type { Block } from "../../../npm/src/blocks.ts";
@@ -13,7 +14,7 @@ import { fetchCatalog } from "../../worker/assets.ts";
 import { lang, messages } from "./messages.ts";
 
 /** The page's instance of the module. An import would give this bundle a second one. */
-export type Engine = Pick<typeof wasm, "check" | "complete" | "installCatalog" | "Player" | "tokens">;
+export type Engine = Pick<typeof wasm, "applySettings" | "check" | "complete" | "editFigure" | "installCatalog" | "Player" | "tokens">;
 
 export interface CheckedBlock {
   /** Their offsets are in the block's text. */
@@ -67,11 +68,20 @@ export class Figures {
     return figureWithPoster(figure.text, figure.attributes, this.poster(figure, figure.attributes.lang ?? lang));
   }
 
-  /** The block for a library figure, with those of the controls that would get no warning. */
-  blockFor(name: string, controls: string): string {
-    const text = `scenario ${name}`;
-    const usable = controls.split(",").filter((control) => control && this.engine.check(text, lang, this.library[name], "", control).diagnostics.length === 0);
-    return ["```hw", text, ...(usable.length > 0 ? [`controls ${usable.join()}`] : []), "```"].join("\n");
+  /** A code block has no options, so they are written into its statements. */
+  asCodeBlock({ text, attributes }: FigureSource): string {
+    const { applySettings, editFigure } = this.engine;
+    const { settings, before, controls, moment, scene } = attributes;
+    const [played, side] = this.withPlayer({ text, attributes }, lang, (player) => [player.settings(), player.outline().side] as const);
+    const applied = applySettings(text, settings ? played : "", before ?? null, controls ?? null);
+    if (!applied) throw new Error(format(messages.settingsNotKept, { settings: played }));
+    // A text that is written again can have its sides in another order.
+    const shown = this.withPlayer({ text: applied.text, attributes: applied.isRewritten ? { settings: played } : { side: String(side + 1) } }, lang, (player) => (
+      { text: player.onShownSide(applied.text), side: player.outline().side }
+    ));
+    const opening = Number(moment ?? scene);
+    const opened = opening ? editFigure(shown.text, undefined, { open: { side: shown.side, scene: opening - 1 } }, lang) : undefined;
+    return statementsOf(opened ?? shown.text).trim();
   }
 
   private checkBlock({ text, meta }: Block): CheckedBlock {
@@ -89,15 +99,16 @@ export class Figures {
     }
   }
 
-  private poster({ text, attributes }: FigureSource, language: string): Poster {
-    const { scene, moment, theme = "auto" } = toRenderOptions(attributes);
-    const player = openPlayer(this.engine.Player, text, attributes, language);
-    try {
+  private poster(figure: FigureSource, language: string): Poster {
+    const { scene, moment, theme = "auto" } = toRenderOptions(figure.attributes);
+    return this.withPlayer(figure, language, (player) => {
       const { opening, scenes } = player.outline();
       const drawn = moment ?? scene ?? opening + 1;
       return { svg: player.still(drawn - 1, theme), captions: scenes.map(({ lead, rest }) => lead + rest), scene: drawn };
-    } finally {
-      player.free();
-    }
+    });
+  }
+
+  private withPlayer<Result>({ text, attributes }: FigureSource, language: string, use: (player: wasm.Player) => Result): Result {
+    return usePlayer(this.engine.Player, text, attributes, language, use);
   }
 }

@@ -2,19 +2,25 @@
 
 import { PAGE_CSS } from "../../../publish/export/page-style.ts";
 import { element, styleSheet } from "../../../elements/figure/dom.ts";
+import type { FigureElement } from "../../../elements/figure/element.ts";
 import type { HighwaterFigure } from "../../../elements/figure/figure.d.ts";
 import { decoded } from "../../../publish/note/addresses.ts";
 import { NOTE_CSS } from "../../../publish/note/style.ts";
 import { PART_MARK } from "../../../publish/note/syntax.ts";
-import type { Content, Place } from "./preview.ts";
+import type { Chosen, Content, Place } from "./preview.ts";
 
 /** A figure with errors keeps its height, so that the text below it stays in place. */
 const FRAME_CSS = ".broken-figure { display: grid; place-items: center; height: 430px; border: 1px dashed var(--red); border-radius: 12px; }";
+
+const FIGURES = "highwater-figure[data-source], .broken-figure";
 
 const main = document.body.appendChild(element("main"));
 const images = new Map<string, string>();
 /** The markup that each child of `main` was made from. */
 const sources = new WeakMap<Node, string | null>();
+
+/** The side and the settings with which each figure has opened. */
+const opened = new WeakMap<Element, string>();
 
 /** The place that the cursor was in last. An author may scroll away from it and go on typing. */
 let revealed = "";
@@ -59,7 +65,7 @@ function partAt(index: number): Element | null {
 
 /** Scrolls only if the cursor has moved to another place, and that is out of view. `scrollIntoView` would also scroll the page around the frame. */
 function reveal({ part, figure }: Place): void {
-  const shown = figure ? main.querySelectorAll("highwater-figure[data-source], .broken-figure")[figure.index] : partAt(part);
+  const shown = figure ? main.querySelectorAll(FIGURES)[figure.index] : partAt(part);
   if (!shown) return;
   const { top, bottom } = shown.getBoundingClientRect();
   const isInView = bottom - top > innerHeight ? top < innerHeight / 2 && bottom > innerHeight / 2 : top >= 0 && bottom <= innerHeight;
@@ -69,6 +75,18 @@ function reveal({ part, figure }: Place): void {
   const player = shown as Partial<HighwaterFigure>;
   if (figure?.scenes) player.go?.(figure.scenes[player.state?.side ?? 0] ?? 1);
 }
+
+function chosenIn(figure: Partial<FigureElement> & Element): Chosen | undefined {
+  if (!figure.outline) return undefined;
+  const { side, sides, settings, before } = figure.outline;
+  const attributes = { side: sides.length > 0 ? String(side + 1) : undefined, settings: settings || undefined, before };
+  if (!opened.has(figure)) opened.set(figure, JSON.stringify(attributes));
+  return opened.get(figure) === JSON.stringify(attributes) ? undefined : { source: figure.getAttribute("data-source") ?? "", attributes };
+}
+
+const reportChoices = () => parent.postMessage([...main.querySelectorAll(FIGURES)].map(chosenIn), "*");
+
+main.addEventListener("highwater-scene", reportChoices);
 
 document.adoptedStyleSheets = [styleSheet(PAGE_CSS + NOTE_CSS + FRAME_CSS)];
 
@@ -80,6 +98,7 @@ addEventListener("message", ({ source, data }: MessageEvent<Content | Place>) =>
   if (document.documentElement.lang !== data.lang) main.replaceChildren();
   document.documentElement.lang = data.lang;
   update(data.html);
+  reportChoices();
 });
 
 // Neither a link nor a dropped file may replace the preview.

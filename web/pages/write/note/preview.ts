@@ -1,7 +1,9 @@
-// The frame that shows a note. It has an origin of its own, and the page reads no message from it.
+// The frame that shows a note. It has an origin of its own, and tells the page only which sides and settings its figures show.
 
 import { tag } from "../../../publish/export/markup.ts";
 import { element } from "../../../elements/figure/dom.ts";
+import type { Attributes } from "../../../npm/src/attributes.ts";
+import type { FigureSource } from "../../../publish/note/library.ts";
 import { messages } from "./messages.ts";
 
 export interface Content {
@@ -20,14 +22,23 @@ export interface Place {
   figure?: { index: number; scenes?: number[] };
 }
 
+/** What the author has chosen within a figure of the preview. */
+export interface Chosen {
+  /** The figure's `data-source`. */
+  source: string;
+  attributes: Pick<Attributes, "side" | "settings" | "before">;
+}
+
 export class NotePreview {
   readonly root: HTMLIFrameElement;
+  /** By the index of the figure. */
+  private chosen: (Chosen | undefined)[] = [];
   private content?: Content;
   private place?: Place;
   /** The ids of the images that the frame has. */
   private readonly sent = new Set<string>();
 
-  constructor() {
+  constructor(onChoice: () => void) {
     const scripts = ["figure.js", "note-frame.js"].map((name) => tag("script", { src: new URL(name + new URL(import.meta.url).search, import.meta.url).href }));
     this.root = element("iframe", {
       class: "note-preview",
@@ -39,9 +50,23 @@ export class NotePreview {
     });
     this.root.addEventListener("load", () => {
       this.sent.clear();
+      this.chosen = [];
       if (this.content) this.show(this.content);
       if (this.place) this.reveal(this.place);
     });
+    addEventListener("message", ({ source, data }: MessageEvent<(Chosen | undefined)[]>) => {
+      if (source !== this.root.contentWindow || JSON.stringify(data) === JSON.stringify(this.chosen)) return;
+      this.chosen = data;
+      onChoice();
+    });
+  }
+
+  /** A figure on the side and with the settings that the preview shows. */
+  asShown(figure: FigureSource, index: number): FigureSource {
+    const chosen = this.chosen.at(index);
+    if (chosen?.source !== encodeURIComponent(figure.text)) return figure;
+    const { side, settings, before } = chosen.attributes;
+    return { ...figure, attributes: { ...figure.attributes, side, settings, before } };
   }
 
   show(content: Content): void {

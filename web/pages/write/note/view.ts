@@ -3,21 +3,22 @@
 import type { Report } from "wasm:editor";
 
 import { singleFile } from "../../../publish/export/html.ts";
+import { escapeHtml, tag } from "../../../publish/export/markup.ts";
 import { loadRuntime } from "../../../publish/export/runtime.ts";
 import { button, element } from "../../../elements/figure/dom.ts";
 import { MAX_IMAGE_MEGABYTES } from "../../../publish/note/addresses.ts";
 import type { FigureSource } from "../../../publish/note/library.ts";
 import { type Note, type NoteOptions, renderNote } from "../../../publish/note/render.ts";
 import { NOTE_CSS } from "../../../publish/note/style.ts";
-import { imageExtensions, imageType } from "../../../publish/note/syntax.ts";
+import { fenced, imageExtensions, imageType } from "../../../publish/note/syntax.ts";
 import { download, format, nameAndSize } from "../../../publish/share/text.ts";
 import { loadArchiveBundle } from "../bundles.ts";
 import { type Draft, type Drafts, draftName, NEW_NOTE, type NoteData } from "../drafts.ts";
-import type { Editor } from "../editor.ts";
 import { filePicker } from "../file-picker.ts";
 import type { LanguageService } from "../language.ts";
 import type { SaveStatus } from "../save-status.ts";
 import { sceneAt } from "../scenes.ts";
+import { BlockForm, type FormPage } from "./block-form.ts";
 import { type CheckedBlock, type Engine, Figures, previewHtml } from "./figures.ts";
 import { fileNameOf, matchFiles, pathsIn, unusedName } from "./image-files.ts";
 import { ImageStore } from "./image-store.ts";
@@ -25,11 +26,12 @@ import { withinBlocks } from "./language.ts";
 import { lang, messages } from "./messages.ts";
 import { type Library, pickFigure } from "./picker.ts";
 import { NotePreview, type Place } from "./preview.ts";
+import { lastLineOf, paragraphAt } from "./prose.ts";
+import { openPublishDialog } from "./publish.ts";
 import { toReport } from "./report.ts";
 
-export interface Page {
+export interface Page extends FormPage {
   engine: Engine;
-  editor: Editor;
   drafts: Drafts;
   status: SaveStatus;
   notify: (message: string, ...actions: HTMLElement[]) => void;
@@ -41,8 +43,11 @@ const imageIds = ({ note }: Draft) => Object.values(note?.images ?? {});
 
 export class NoteView {
   readonly tools: HTMLElement;
-  readonly preview = new NotePreview();
+  /** The form of the figure at the cursor, and the preview. */
+  readonly panes: HTMLElement[];
   readonly language: LanguageService;
+  private readonly preview = new NotePreview(() => this.showForm(this.page.editor.cursorLine));
+  private readonly form: BlockForm;
   private readonly figures: Figures;
   private readonly images = new ImageStore();
   /** The ids of the images that are in a saved file. */
@@ -56,19 +61,20 @@ export class NoteView {
   private shown?: { note: Note; checked: CheckedBlock[] };
 
   constructor(private readonly page: Page, library: Library) {
+    this.form = new BlockForm(page);
+    this.panes = [this.form.root, this.preview.root];
     this.language = withinBlocks(page.engine);
     this.figures = new Figures(page.engine, library.texts);
     const imagePicker = filePicker((files) => page.status.during(this.addImages(files, "files")), { accept: "image/*" });
     const toolbar = element(
       "div",
       { class: "toolbar" },
-      button(messages.insertFigure, () => pickFigure(library, (name, controls) => this.insertFigure(name, controls)), { "aria-haspopup": "dialog", "data-testid": "insert-figure" }),
+      button(messages.insertFigure, () => pickFigure(library, this.paragraph, (name) => this.insertFigure(name)), { "aria-haspopup": "dialog", "data-testid": "insert-figure" }),
       button(messages.addImages, () => imagePicker.click()),
       element("label", {}, this.breaks, messages.breaks),
       this.folderButton,
       this.saveImagesButton,
-      button(messages.savePictures, () => this.attempt(() => this.saveWithPictures()), { class: "with-pictures", title: messages.savePicturesHint }),
-      button(messages.saveHtml, () => this.attempt(() => this.saveHtml()), { class: "primary", "data-testid": "save-html" }),
+      button(messages.publish, () => this.attempt(() => this.publish()), { class: "primary publish", "aria-haspopup": "dialog", "data-testid": "publish" }),
     );
     this.tools = element("div", { class: "note-tools" }, toolbar, imagePicker, this.folderPicker, this.storageWarning);
     this.breaks.addEventListener("change", () => this.update({ breaks: this.breaks.checked }));
@@ -101,9 +107,28 @@ export class NoteView {
     if (!this.shown) return;
     const { note: { blocks, partLines }, checked } = this.shown;
     const place: Place = { part: partLines.filter((start) => start <= line).length - 1 };
-    const index = blocks.findIndex((block) => block.line <= line && line <= block.line + block.text.split("\n").length + 1);
+    const index = this.blockAt(line);
     if (index >= 0) place.figure = { index, scenes: checked[index].sides?.map((side) => sceneAt(side, line - blocks[index].line)) };
+    this.showForm(line);
     this.preview.reveal(place);
+  }
+
+  private blockAt(line: number): number {
+    return this.shown?.note.blocks.findIndex((block) => block.line <= line && line <= lastLineOf(block) + 1) ?? -1;
+  }
+
+  private showForm(line: number): void {
+    const index = this.blockAt(line);
+    const [block, figure] = [this.shown?.note.blocks[index], this.shown?.checked[index]?.figure];
+    if (!block || !figure) return this.form.show();
+    const { side } = this.preview.asShown(figure, index).attributes;
+    this.form.show(block, figure.text === block.text ? undefined : figure.text, side === undefined ? undefined : Number(side) - 1);
+  }
+
+  private get paragraph(): string {
+    const { text, cursorLine } = this.page.editor;
+    const lines = text.split("\n");
+    return paragraphAt(lines, cursorLine - 1).map((index) => lines[index]).join("\n");
   }
 
   /** Files supply the images that the note lacks. Other images are inserted at the cursor, unless they came with a folder or a note. */
@@ -200,8 +225,8 @@ export class NoteView {
     if (this.storageWarning.textContent !== warning) this.storageWarning.textContent = warning;
   }
 
-  private insertFigure(name: string, controls: string): void {
-    this.page.editor.insertBlock(this.figures.blockFor(name, controls));
+  private insertFigure(name: string): void {
+    this.page.editor.insertBlock(fenced("hw", `scenario ${name}`).trimEnd());
     this.page.editor.flush();
   }
 
@@ -209,16 +234,25 @@ export class NoteView {
     await action().catch((error: unknown) => this.page.notify(format(messages.failed, { reason: String(error) })));
   }
 
-  /** The figures of a note that can be published. For a note that is marked as unpublished, the author is offered `saveAnyway`. */
-  private async publishable(note: Note, saveAnyway?: () => Promise<void>): Promise<FigureSource[] | undefined> {
+  /** Asks for the destination, unless the note has an error or is marked as unpublished. */
+  private async publish(isConfirmed = false): Promise<void> {
     const { editor, notify } = this.page;
+    const { cleanDataUrls } = await loadArchiveBundle();
+    const { note, used } = this.render(({ url }) => cleanDataUrls(url), cleanDataUrls);
     const checked = this.figures.check(note.blocks);
     const error = toReport(editor.text, note, checked).diagnostics.find(({ severity }) => severity === "error");
-    if (error) return void notify(format(messages.fixBeforeSaving, { line: editor.lineAt(error.from), reason: error.message }));
-    if (saveAnyway && note.problems.some(({ kind }) => kind === "draft")) return void notify(messages.confirmDraft, button(messages.saveAnyway, () => this.attempt(saveAnyway)));
-    const figures = [];
-    for (const source of checked.flatMap(({ figure }) => figure ?? [])) figures.push(await this.figures.inLanguage(source, note.lang));
-    return figures;
+    if (error) return notify(format(messages.fixBeforeSaving, { line: editor.lineAt(error.from), reason: error.message }));
+    if (!isConfirmed && note.problems.some(({ kind }) => kind === "draft")) return notify(messages.confirmDraft, button(messages.saveAnyway, () => this.attempt(() => this.publish(true))));
+    const figures: FigureSource[] = [];
+    for (const [index, source] of checked.flatMap(({ figure }) => figure ?? []).entries()) figures.push(await this.figures.inLanguage(this.preview.asShown(source, index), note.lang));
+    const codeBlock = (figure: FigureSource) => tag("pre", { "data-ke-type": "codeblock" }, tag("code", {}, escapeHtml(this.figures.asCodeBlock(figure))));
+    openPublishDialog({
+      title: note.title,
+      lang: note.lang.startsWith("ko") ? "ko" : "en",
+      blogPost: () => note.toHtml(figures.map(codeBlock)),
+      saveHtml: () => this.attempt(() => this.saveHtml(note, figures, used.keys())),
+      saveWithPictures: () => this.attempt(() => this.saveWithPictures(figures)),
+    });
   }
 
   private save(file: Blob, name: string, usedImages: Iterable<string>, message: string): void {
@@ -227,25 +261,19 @@ export class NoteView {
     this.page.notify(format(message, { file: nameAndSize(name, file) }));
   }
 
-  private async saveHtml(isConfirmed = false): Promise<void> {
-    const { cleanDataUrls } = await loadArchiveBundle();
-    const { note, used } = this.render(({ url }) => cleanDataUrls(url), cleanDataUrls);
+  private async saveHtml(note: Note, figures: FigureSource[], usedImages: Iterable<string>): Promise<void> {
     const name = `${draftName(this.page.drafts.current)}.html`;
-    const figures = await this.publishable(note, isConfirmed ? undefined : () => this.saveHtml(true));
-    if (!figures) return;
     this.page.notify(messages.saving);
     const runtime = await loadRuntime(new URL(".", import.meta.url).href);
     const body = note.toHtml(figures.map((figure) => this.figures.withPoster(figure)));
-    this.save(new Blob([singleFile({ lang: note.lang, title: note.title, body, css: NOTE_CSS, runtime })], { type: "text/html" }), name, used.keys(), messages.saved);
+    this.save(new Blob([singleFile({ lang: note.lang, title: note.title, body, css: NOTE_CSS, runtime })], { type: "text/html" }), name, usedImages, messages.saved);
   }
 
-  private async saveWithPictures(isConfirmed = false): Promise<void> {
+  private async saveWithPictures(figures: FigureSource[]): Promise<void> {
     const name = draftName(this.page.drafts.current);
     const { cleanDataUrls, NoteWithPictures, pack, painter } = await loadArchiveBundle();
     const exported = new NoteWithPictures(name, this.page.engine.Player, painter);
     const { note, used } = this.render(({ id, path }) => exported.addImage(path, this.images.content(id)), cleanDataUrls);
-    const figures = await this.publishable(note, isConfirmed ? undefined : () => this.saveWithPictures(true));
-    if (!figures) return;
     this.page.notify(messages.drawing);
     await exported.addNote(note, figures, lang);
     this.save(pack(exported.files), `${name}.zip`, used.keys(), messages.savedWithPictures);

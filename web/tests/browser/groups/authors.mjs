@@ -2,5 +2,6 @@
 
 import "../making.test.mjs";
 import "../note.test.mjs";
+import "../prose.test.mjs";
 import "../share.test.mjs";
 import "../write.test.mjs";

@@ -9,7 +9,9 @@ import { decode } from "fast-png";
 import { unzipSync } from "fflate";
 import MarkdownIt from "markdown-it";
 
+import { publish } from "../author.mjs";
 import { DIST, launch } from "../browser.mjs";
+import { followList, LIST, withholdModule } from "../list.mjs";
 import { serve } from "../serve.mjs";
 import { command, importInstalled, project, write } from "./project.mjs";
 import { FAILING, fence, GOOD } from "./samples.mjs";
@@ -85,4 +87,16 @@ test("a plugin's figure steps in either language without the module, unless its 
   }
   await page.locator("highwater-figure").evaluate((figure, text) => figure.play(text), GOOD);
   await page.locator(".unavailable").waitFor();
+});
+
+test("a list drives a figure that a plugin has stored, while the module is withheld", async (t) => {
+  const { default: plugin } = await importInstalled("highwater/markdown-it");
+  const [site, browser] = [await serve(DIST), await launch()];
+  t.after(() => Promise.all([browser.close(), site.close()]));
+  const script = readFileSync(new URL("../../../../scenarios/hw-timeline-100.hw", import.meta.url), "utf8").replace("cluster ", "cluster names=A,B ");
+  const items = LIST.map((item, index) => `${item} [(scene ${index + 2})](#scene-${index + 2})`).join("\n");
+  const html = new MarkdownIt().use(plugin, { script: `${site.url}figure.js` }).render(`[A](#broker-A) writes [n](#record-n).\n\n${items}\n\n${fence(script, "lang=en")}`);
+  const page = await (await browser.newContext({ reducedMotion: "reduce" })).newPage();
+  await withholdModule(page);
+  await followList(await publish(t, page, html), "A");
 });

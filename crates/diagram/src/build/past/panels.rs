@@ -89,9 +89,7 @@ fn metric(cluster: &Cluster, name: &str) -> Vec<Chip> {
         let count = if name.ends_with("PerSec") { "Count=" } else { "" };
         let value = format!("{count}{}", metric.value);
         let label = match metric.source {
-            MetricSource::Broker(id) => {
-                Label::OnBroker(value, cluster.node_ids().get(id).to_string())
-            }
+            MetricSource::Broker(id) => Label::OnBroker(value, cluster.node_ids().label(id)),
             MetricSource::Controller => Label::Plain(value),
         };
         (label, Style::Stalled)

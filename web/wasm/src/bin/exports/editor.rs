@@ -1,11 +1,13 @@
 //! The exports for the Write page. `web/pages/write/service.d.ts` declares their types.
 
-use highwater_editor::{BlockOptions, Document};
+use highwater_editor::{BlockOptions, Document, Form};
 use highwater_messages::Lang;
 use highwater_scenario::block::Reference;
 use highwater_scenario::encoding;
 use serde_wasm_bindgen::{from_value, to_value};
 use wasm_bindgen::prelude::{JsValue, wasm_bindgen};
+
+use super::catalog::language;
 
 /// The ranges to highlight.
 #[wasm_bindgen]
@@ -28,7 +30,7 @@ pub fn check(
     settings: Option<String>,
     controls: Option<String>,
 ) -> Result<JsValue, JsValue> {
-    let lang = Lang::by_tag(lang).ok_or("unknown language")?;
+    let lang = language(lang)?;
     Ok(to_value(
         &Document::new(text).check_block(&BlockOptions { library_text, settings, controls }, lang),
     )?)
@@ -52,15 +54,60 @@ pub fn as_figure(text: &str) -> Option<String> {
     highwater_editor::as_figure(text)
 }
 
-/// The text after a `FigureEdit`, if that is possible. A text that names a library figure becomes `library_text`.
+/// A text that names a library figure becomes `library_text`.
+fn resolved(text: &str, library_text: Option<String>) -> String {
+    Reference::read(text)
+        .zip(library_text)
+        .map_or(text.to_owned(), |(name, text)| name.resolve(&text))
+}
+
+/// The same for an edit, which puts that text into the editor.
+fn editable(text: &str, library_text: Option<String>, lang: Lang) -> String {
+    resolved(
+        text,
+        library_text.map(|text| highwater_editor::without_skipped_questions(&text, lang)),
+    )
+}
+
+/// The text after a `FigureEdit`, if that is possible.
 #[wasm_bindgen(js_name = editFigure)]
 pub fn edit_figure(
     text: &str,
     library_text: Option<String>,
     edit: JsValue,
+    lang: &str,
 ) -> Result<Option<String>, JsValue> {
-    let named = Reference::read(text).zip(library_text).map(|(name, text)| name.resolve(&text));
-    Ok(highwater_editor::edit_figure(named.as_deref().unwrap_or(text), &from_value(edit)?))
+    Ok(highwater_editor::edit_figure(
+        &editable(text, library_text, language(lang)?),
+        &from_value(edit)?,
+    ))
+}
+
+/// The `Form` of a text, unless it has errors.
+#[wasm_bindgen(js_name = figureForm)]
+pub fn figure_form(
+    text: &str,
+    library_text: Option<String>,
+    side: Option<usize>,
+    has_events: bool,
+    lang: &str,
+) -> Result<JsValue, JsValue> {
+    Ok(to_value(&Form::of(&resolved(text, library_text), side, has_events, language(lang)?))?)
+}
+
+/// A `Result` of the text with other `Names`, or of the reason against them.
+#[wasm_bindgen]
+pub fn rename(
+    text: &str,
+    library_text: Option<String>,
+    names: JsValue,
+    lang: &str,
+) -> Result<JsValue, JsValue> {
+    Ok(to_value(&highwater_editor::rename(
+        &editable(text, library_text, language(lang)?),
+        &from_value(names)?,
+        language(lang)?,
+    ))?)
 }
 
 /// A `Result` of a scenario file's text, or of the first line with a statement that could not be decoded.

@@ -143,7 +143,7 @@ impl ControlValue {
         let write = |values: Vec<u32>| {
             Vec::from_iter(values.into_iter().map(|value| row.write_in_link(value)))
         };
-        let positions = write(offered_values(setting, value));
+        let positions = write(offered_values(figure.model(), setting, value));
         let buttons = match row.kind {
             Kind::Boolean => {
                 Some([Text::Off, Text::On].map(|text| text.text(lang).to_owned()).into())

@@ -1,0 +1,140 @@
+// The form beside a preview: a figure's names, its scenes and its controls. Every change goes into the text.
+
+import { editFigure, type FigureEdit, figureForm, type Form, type Names, Player, rename } from "wasm:editor";
+
+import { CONTROL_NAMES } from "../../elements/figure/controls.ts";
+import { type Content, element } from "../../elements/figure/dom.ts";
+import { usePlayer } from "../../elements/figure/open.ts";
+import { format } from "../../publish/share/text.ts";
+import { lang, messages } from "./messages.ts";
+
+/** The scenario that the form edits. */
+export interface FormTarget {
+  text: string;
+  /** The text of the library figure that it names. */
+  libraryText?: string;
+  /** The side that the author sees, from 0. */
+  side?: number;
+  /** Replaces the text, and shows the form again. `addedScene` counts from 1. Returns a warning that the change has brought. */
+  apply: (text: string, addedScene?: number) => Content | undefined;
+}
+
+const field = (label: string, ...controls: HTMLElement[]) => element("label", {}, element("span", {}, label), ...controls);
+
+const shortened = (text: string) => (text.length > 70 ? `${text.slice(0, 69)}…` : text);
+
+export const sceneOptions = (scenes: string[]): HTMLElement[] => scenes.map((text, index) => element("option", { value: String(index + 1) }, `${index + 1}. ${shortened(text)}`));
+
+const withPlayer = <Result>(text: string, use: (player: Player) => Result) => usePlayer(Player, text, {}, lang, use);
+
+export class FigureForm {
+  private readonly brokers = element("div", { role: "group", "aria-label": messages.brokerNames });
+  private readonly records = element("div", { role: "group", "aria-label": messages.recordNames });
+  private readonly topic = element("input", { name: "topic" });
+  private readonly offset = element("input", { name: "offset", type: "number", min: "0", max: "1000" });
+  private readonly offsetField = field(messages.firstOffset, this.offset);
+  /** Says how Kafka counts, which a note often does otherwise. */
+  readonly offsetHint = element("p", { class: "hint" });
+  private readonly names = element("details", { class: "names", open: "" }, element("summary", {}, messages.names));
+  private readonly side = element("select", { name: "side" });
+  private readonly sideField = field(messages.openingSide, this.side);
+  private readonly opening = element("select", { name: "opening" });
+  private readonly events = element("select", { name: "event" });
+  private readonly scenes = element("details", { class: "scenes" }, element("summary", {}, messages.scenes));
+  private readonly boxes = Object.keys(CONTROL_NAMES).map((value) => element("input", { type: "checkbox", value }));
+  private readonly controls = element("fieldset", { class: "reader-controls" }, element("legend", {}, messages.readerControls));
+  private readonly status = element("p", { role: "status" });
+  readonly root = element("div", { class: "figure-form" }, this.names, this.controls, this.scenes);
+  private shown?: { target: FormTarget; form: Form };
+
+  /** `flush` calls `show` if the text has been typed in since. */
+  constructor(flush: () => void) {
+    for (const type of ["pointerdown", "focusin"]) this.root.addEventListener(type, flush);
+    this.names.append(element("div", { class: "fields" }, this.brokers, this.records, field(messages.topicName, this.topic), this.offsetField), this.offsetHint);
+    this.scenes.append(element("div", { class: "fields" }, this.sideField, field(messages.openingScene, this.opening), field(messages.addScene, this.events)));
+    this.controls.append(...this.boxes.map((box) => element("label", {}, box, CONTROL_NAMES[box.value])));
+    this.names.addEventListener("change", ({ target }) => this.rename(target === this.offset));
+    this.scenes.addEventListener("toggle", () => this.show(this.shown?.target));
+    this.controls.addEventListener("change", () => this.edit(this.controls, () => ({ controls: this.boxes.filter(({ checked }) => checked).map(({ value }) => value).join() })));
+    this.side.addEventListener("change", () => this.chooseSide());
+    this.opening.addEventListener("change", () => this.edit(this.scenes, ({ side }) => ({ open: { side, scene: this.opening.selectedIndex } })));
+    this.events.addEventListener("change", () => {
+      const event = this.shown?.form.events[this.events.selectedIndex - 1];
+      if (event) this.edit(this.scenes, ({ side }) => ({ add: { side, time: event.time } }), event.scene + 1);
+    });
+  }
+
+  /** Without a target, or for a text with errors, the form is hidden. */
+  show(target?: FormTarget): Form | undefined {
+    const form = target && figureForm(target.text, target.libraryText, target.side, this.scenes.open, lang);
+    if (target?.text !== this.shown?.target.text) this.status.remove();
+    this.shown = target && form && { target, form };
+    this.root.hidden = !form;
+    if (!target || !form) return undefined;
+    this.showNames(form.names);
+    for (const box of this.boxes) box.checked = form.controls.includes(box.value);
+    if (this.scenes.open) this.showSides(target.libraryText ?? target.text);
+    this.opening.replaceChildren(...sceneOptions(form.scenes.slice(0, form.hasResult ? -1 : undefined)));
+    this.opening.selectedIndex = form.opening;
+    const groups = [...new Set(form.events.map(({ scene }) => scene))].map((scene) => {
+      const options = form.events.filter((event) => event.scene === scene).map(({ label }) => element("option", {}, shortened(label)));
+      return element("optgroup", { label: format(messages.afterScene, { scene }) }, ...options);
+    });
+    this.events.replaceChildren(element("option", {}, messages.chooseEvent), ...groups);
+    return form;
+  }
+
+  private showSides(text: string): void {
+    const { sides, side } = withPlayer(text, (player) => player.outline());
+    this.side.replaceChildren(...sides.map((name) => element("option", {}, name)));
+    this.side.selectedIndex = side;
+    this.sideField.hidden = sides.length === 0;
+  }
+
+  private chooseSide(): void {
+    if (!this.shown) return;
+    const { target: { text, libraryText, apply }, form } = this.shown;
+    const own = libraryText === undefined ? text : editFigure(text, libraryText, { controls: form.controls.join() }, lang) ?? text;
+    this.report(this.scenes, apply(withPlayer(own, (player) => {
+      player.choose(this.side.selectedIndex);
+      return player.onShownSide(own);
+    })));
+  }
+
+  private showNames({ brokers, records, topic, firstOffset }: Names): void {
+    for (const [group, names] of [[this.brokers, brokers], [this.records, records]] as const) {
+      // The fields stay, so that Tab leads on from one whose change has just been applied.
+      if (group.childElementCount !== names.length + 1) {
+        group.replaceChildren(element("span", {}, group.ariaLabel ?? ""), ...names.map((_, index) => element("input", { "aria-label": `${group.ariaLabel} ${index + 1}`, size: "4" })));
+      }
+      group.hidden = names.length === 0;
+      group.querySelectorAll("input").forEach((input, index) => (input.value = names[index]));
+    }
+    this.topic.value = topic;
+    this.offset.value = String(firstOffset ?? "");
+    this.offsetField.hidden = firstOffset === undefined;
+    this.offsetHint.textContent = firstOffset ? format(messages.offsetHint, { last: firstOffset - 1, next: firstOffset }) : "";
+  }
+
+  private rename(isOffset: boolean): void {
+    if (!this.shown || (isOffset && !this.offset.reportValidity())) return;
+    const { target } = this.shown;
+    const [brokers, records] = [this.brokers, this.records].map((group) => [...group.querySelectorAll("input")].map(({ value }) => value.trim()));
+    const firstOffset = this.offset.value && this.offset.checkValidity() ? this.offset.valueAsNumber : undefined;
+    const result = rename(target.text, target.libraryText, { brokers, records, topic: this.topic.value.trim(), firstOffset }, lang);
+    this.report(this.names, "Err" in result ? result.Err : target.apply(result.Ok) ?? (isOffset ? messages.checkOffsets : undefined));
+  }
+
+  private edit(section: HTMLElement, edit: (form: Form) => FigureEdit, addedScene?: number): void {
+    if (!this.shown) return;
+    const { target, form } = this.shown;
+    const edited = editFigure(target.text, target.libraryText, edit(form), lang);
+    this.report(section, edited === undefined ? messages.fixBeforeEditing : target.apply(edited, addedScene));
+  }
+
+  /** On a phone, the list of warnings is far from the form. */
+  private report(section: HTMLElement, message?: Content): void {
+    this.status.replaceChildren(message ?? "");
+    section.append(this.status);
+  }
+}

@@ -1,0 +1,72 @@
+// Finds the text that belongs to a figure, and writes the links by which it drives that figure.
+
+import type { Names } from "wasm:editor";
+
+import type { Block } from "../../../npm/src/blocks.ts";
+import { format } from "../../../publish/share/text.ts";
+import { messages } from "./messages.ts";
+
+const ITEM = /^\s*(?:(?:\d+[.)]|[-*+])\s|[①-⑳])\s*\S/;
+const BOUNDARY = /^\s*(?:#{1,6}\s|```|~~~)/;
+const SCENE_LINK = /\s*\[[^\]]*\]\(#scene-(\d+)(?:-above)?\)/;
+/** So many other lines can stand between a figure and its list, and between two items. */
+const GAPS_MAX = { first: 3, inner: 1 };
+const PARAGRAPH_LINES_MAX = 10;
+
+export interface ListItem {
+  /** The index of its line. */
+  index: number;
+  text: string;
+  /** Counted from 1. */
+  scene?: number;
+}
+
+export const lastLineOf = (block: Block): number => block.line + block.text.split("\n").length + 1;
+
+/** The indices of the lines with text from `start` on, up to a heading or a code block. */
+function section(lines: string[], start: number, step: 1 | -1): number[] {
+  const found = [];
+  for (let index = start; index in lines && !BOUNDARY.test(lines[index]); index += step) if (lines[index].trim()) found.push(index);
+  return found;
+}
+
+/** The items of the list before a block, or else of the one after it. */
+export function listOf(lines: string[], block: Block): ListItem[] {
+  const [before, after] = [section(lines, block.line - 2, -1), section(lines, lastLineOf(block), 1)].map((indices) => {
+    const places = indices.flatMap((index, place) => (ITEM.test(lines[index]) ? place : []));
+    const end = places.findIndex((place, nth) => (nth === 0 ? place > GAPS_MAX.first : place - places[nth - 1] - 1 > GAPS_MAX.inner));
+    return places.slice(0, end < 0 ? undefined : end).map((place) => indices[place]);
+  });
+  return (before.length > 0 ? before.reverse() : after).map((index) => {
+    const scene = SCENE_LINK.exec(lines[index])?.[1];
+    return { index, text: lines[index].replace(SCENE_LINK, "").replace(/\[([^\]]*)\]\([^)]*\)/g, "$1").trim(), scene: scene ? Number(scene) : undefined };
+  });
+}
+
+/** The line of a list item with a link to a scene, or with none. */
+export function withScene(lines: string[], index: number, block: Block, scene?: number): string {
+  const line = lines[index].replace(SCENE_LINK, "").trimEnd();
+  return scene ? `${line} [${format(messages.sceneLink, { scene })}](#scene-${scene}${index > block.line ? "-above" : ""})` : line;
+}
+
+/** The paragraph that ends at a line, or else the one before it. */
+export function paragraphAt(lines: string[], index: number): number[] {
+  const indices = section(lines, index, -1).slice(0, PARAGRAPH_LINES_MAX);
+  return indices.filter((line, place) => line + place === indices[0]).reverse();
+}
+
+/** The lines with a link on each broker and record that the paragraph and the list of a block name. */
+export function withNameLinks(lines: string[], block: Block, { brokers, records }: Names): string[] {
+  const anyOf = (names: string[]) => names.map((name) => name.replaceAll(".", "\\.")).join("|") || "(?!)";
+  // A number needs its noun, and a single small letter or `A` before a word is usually no name.
+  const bare = anyOf(brokers.filter((name) => !/^(\d+|[a-z])$/.test(name)));
+  const names = `(?:[Bb]roker|[Ll]eader|[Ff]ollower|브로커|리더|팔로워) (${anyOf(brokers)})|(?<!onsumer |컨슈머 )(?!A [a-z])(?:(${bare})|(${anyOf(records.filter((name) => !/^[a-z]$/.test(name)))}))`;
+  const pattern = new RegExp(`\`[^\`]*\`|\\[[^\\]]*\\]\\([^)]*\\)|<[^>]*>|\\w+://\\S+|(?<![\\w-])(?:${names})(?![\\w-]|대|개)`, "g");
+  const items = listOf(lines, block).map(({ index }) => index);
+  const indices = new Set([...paragraphAt(lines, block.line - 2), ...items, ...items.length > 0 ? paragraphAt(lines, items[0] - 1) : []]);
+  return lines.map((line, index) => (indices.has(index) ? line.replace(pattern, (phrase, withNoun?: string, alone?: string, record?: string) => {
+    const broker = withNoun ?? alone;
+    const target = broker ? `broker-${broker}` : record && `record-${record}`;
+    return target ? `[${phrase}](#${target}${index > block.line ? "-above" : ""})` : phrase;
+  }) : line));
+}

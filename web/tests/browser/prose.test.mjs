@@ -1,0 +1,117 @@
+// A post whose text drives its figure: made without the scenario language, and followed in each way of publishing.
+
+import assert from "node:assert/strict";
+import { test } from "node:test";
+
+import MarkdownIt from "markdown-it";
+
+import { download, openBlog, publish, savedNote, WRITE, write, written } from "./author.mjs";
+import { assertAccessible } from "./axe.mjs";
+import { useBrowser } from "./browser.mjs";
+import { followList, LIST, withholdModule } from "./list.mjs";
+
+const { open } = useBrowser(WRITE);
+
+const POST = `# The high watermark\n\nBroker A is the leader, and both logs end at the same offset. What is the difference between the LEO and the HW?\n\n${LIST.join("\n")}`;
+
+test("a pasted post gets a suggested figure, its names and its steps, and plays as a file and on a blog", async (t) => {
+  const { page } = await open(t, { hash: "" });
+  await assertAccessible(page, "the two choices");
+  assert.deepEqual(await page.evaluate(() => Object.keys(localStorage).filter((key) => key.includes("draft"))), []);
+  await page.getByTestId("start-post").click();
+  await page.keyboard.insertText(POST);
+  await page.getByTestId("insert-figure").click();
+  await page.getByRole("heading", { name: "For the paragraph" }).waitFor();
+  const card = page.locator(".figure-card:nth-of-type(-n + 4)", { hasText: "hw-timeline-100" });
+  await card.getByRole("button", { name: "Play" }).click();
+  await card.locator(".dots .was").waitFor();
+  await card.getByRole("button", { name: "Insert", exact: true }).click();
+  assert.match(await written(page), /```hw\nscenario hw-timeline-100\n```\n$/);
+
+  for (const [label, value] of [["Brokers 1", "A"], ["Brokers 2", "B"], ["Records 2", "X"]]) {
+    await page.getByLabel(label).fill(value);
+    await page.keyboard.press("Tab");
+  }
+  await page.frameLocator("iframe").locator("text", { hasText: "Broker B" }).waitFor();
+  await page.getByText("Connect to the text").click();
+  for (const [index, item] of LIST.entries()) await page.getByLabel(item).selectOption(String(index + 2));
+  await page.getByRole("button", { name: "Link the names" }).click();
+  await page.getByRole("button", { name: "Say this below" }).click();
+  await page.frameLocator("iframe").locator("blockquote", { hasText: "up to offset 99, Kafka's LEO and HW are 100" }).waitFor();
+  await assertAccessible(page, "the form of a figure");
+  await page.frameLocator("iframe").getByRole("link", { name: "(scene 4)" }).click();
+  await page.frameLocator("iframe").locator(".dots[aria-label^='Scene 4']").waitFor();
+
+  await followList(await publish(t, page, (await savedNote(page, "Link or file", "Save HTML")).content.toString()), "A");
+
+  await page.bringToFront();
+  await page.getByTestId("publish").click();
+  await page.getByRole("radio", { name: "Tistory" }).check();
+  await page.context().grantPermissions(["clipboard-read", "clipboard-write"]);
+  await page.getByRole("button", { name: "Copy the whole post" }).click();
+  const [post, snippet] = [await page.evaluate(() => navigator.clipboard.readText()), await page.locator("dialog textarea").last().inputValue()];
+  const blog = await openBlog(t, page, await download(page, "highwater-en.js"), snippet);
+  await followList(await blog.visit(post), "A");
+});
+
+test("a list drives a library figure without the module, from above and below, and the figure stays in view", async (t) => {
+  const { page } = await open(t, { width: 390, height: 700 });
+  const items = LIST.map((item, index) => `${item} [(scene ${index + 2})](#scene-${index + 2})${"<br>more".repeat(12)}`).join("\n");
+  const [text, block, filler] = ["[Broker 0](#broker-0) writes [X](#record-n).", "```hw\nscenario hw-timeline-100\n```", "Text.\n\n".repeat(40)];
+  await withholdModule(page);
+  for (const parts of [[filler, text, items, block, filler], [filler, block, text, items, filler]]) {
+    const script = `<script src="${new URL("figure.js", page.url()).href}" defer></script>`;
+    const post = await publish(t, page, `<html lang="en">${script}${new MarkdownIt({ html: true }).render(parts.join("\n\n"))}`);
+    await followList(post, "0");
+    const isInView = () => post.locator(".picture").evaluate(async (picture) => {
+      await new Promise((resolve) => requestAnimationFrame(() => requestAnimationFrame(resolve)));
+      const { top, bottom } = picture.getBoundingClientRect();
+      return top >= 0 && bottom <= innerHeight + 1;
+    });
+    await post.locator("li").nth(1).evaluate((item) => item.scrollIntoView());
+    assert.equal(await isInView(), true);
+    for (const end of [0, 99_999]) {
+      await post.evaluate((top) => scrollTo(0, top), end);
+      assert.equal(await isInView(), false);
+    }
+  }
+});
+
+test("a figure is published on the side and with the settings that the preview shows", async (t) => {
+  const { page } = await open(t, { hash: "" });
+  await page.getByTestId("start-post").click();
+  await write(page, "```hw\nscenario two-crashes\n```\n\n```hw\nscenario acks-and-a-crash\ncontrols acks\n```");
+  const preview = page.frameLocator("iframe");
+  await preview.locator("highwater-figure").first().scrollIntoViewIfNeeded();
+  await preview.getByRole("button", { name: "Kafka 0.11" }).click();
+  await preview.locator("highwater-figure").last().scrollIntoViewIfNeeded();
+  await preview.getByRole("button", { name: "1", exact: true }).click();
+  await preview.locator("[data-run=now]").waitFor();
+  await page.getByTestId("publish").click();
+  await page.getByRole("radio", { name: "Tistory" }).check();
+  const [, first, second] = (await page.locator("dialog textarea").first().inputValue()).split("<pre");
+  assert.match(first, /show second-side/);
+  assert.match(second, /contrast acks=1,all[^]*show first-side/);
+  await page.keyboard.press("Escape");
+  const html = (await savedNote(page, "Link or file", "Save HTML")).content.toString();
+  assert.deepEqual([...html.matchAll(/<highwater-figure [^>]*?(side="2"|settings="acks=1")/g)].map((match) => match[1]), ['side="2"', 'settings="acks=1"']);
+});
+
+test("steps with circled numbers keep their scenes when the form adds one, and the figure opens on the chosen side and scene", async (t) => {
+  const { page } = await open(t, { hash: "" });
+  await page.getByTestId("start-post").click();
+  await write(page, "① First.\n② Last.\n\n```hw\nscenario two-crashes\n```");
+  const figure = page.frameLocator("iframe").locator("highwater-figure");
+  for (const section of ["Scenes", "Connect to the text"]) await page.locator("summary:visible", { hasText: section }).click();
+  await page.getByLabel("② Last").selectOption("7");
+  await page.locator("[name=side]:visible").selectOption("Kafka 0.11");
+  await page.locator("[name=event]:visible").selectOption({ index: 1 });
+  assert.equal(await page.getByLabel("② Last").inputValue(), "8");
+  await page.locator("[name=opening]:visible").selectOption("3");
+  const saved = await publish(t, page, (await savedNote(page, "Link or file", "Save HTML")).content.toString());
+  await saved.locator(".dots[aria-label^='Scene 3 of 8']").waitFor();
+  await saved.locator("[aria-pressed=true]", { hasText: "Kafka 0.11" }).waitFor();
+  await saved.getByRole("link", { name: "(scene 8)" }).click();
+  await saved.locator("a[aria-current]").waitFor();
+  assert.equal(await figure.count(), 1);
+});
