@@ -80,9 +80,11 @@ export class Index {
     ]);
   }
 
-  /** The entries that share most with a longer text, in which no single word is required. */
+  /** The entries that share most with a longer text. A repeated word counts each time, and a caption counts as much as a title. */
   related(text: string): Entry[] {
-    return this.index.search({ queries: [...new Set(terms(text.slice(0, QUERY_LENGTH_MAX)))] }).map(({ id }) => this.entries[id as number]);
+    const found = terms(text.slice(0, QUERY_LENGTH_MAX));
+    const boostTerm = (term: string) => found.filter((other) => other === term).length;
+    return this.index.search({ queries: [...new Set(found)] }, { boost: {}, boostTerm }).map(({ id }) => this.entries[id as number]);
   }
 
   search(query: string): Result[] {

@@ -120,3 +120,21 @@ test("four plain questions find their answers first, in both languages", () => {
     assert.match(indexes.ko.search(korean)[0].entry.address, address);
   }
 });
+
+test("a paragraph of a post finds its figure among the four that are suggested", async () => {
+  const index = await loadIndex(dataUrl("note-search/en.json", "application/json"));
+  for (const [figure, paragraph] of [
+    ["too-many-consumers", "We had a topic with six partitions and scaled the service to ten pods. Four pods did nothing, because a partition goes to only one consumer of a group."],
+    ["ack-lost", "The broker stored the batch, but its response never reached the producer. The producer timed out and retried, so the order appeared twice."],
+    ["polled-too-late", "Processing a batch took longer than max.poll.interval.ms, so the consumer was kicked out of the group and its commit failed."],
+  ]) {
+    assert.ok(index.related(paragraph).slice(0, 4).some((entry) => nameOf({ entry }) === figure), figure);
+  }
+});
+
+test("the word that a paragraph repeats decides between two figures", async () => {
+  const entries = ["epoch", "quorum"].map((text) => ({ kind: "scenario", address: text, title: "", summary: "", keywords: "", text }));
+  const index = await loadIndex(`data:application/json,${encodeURIComponent(JSON.stringify(entries))}`);
+  assert.equal(index.related("epoch quorum quorum")[0].address, "quorum");
+  assert.equal(index.related("epoch epoch quorum")[0].address, "epoch");
+});
