@@ -58,6 +58,6 @@ test("random actions break nothing", async (t) => {
     assert.deepEqual(problems, [], `after ${count + 1} actions, the last ones: ${done.slice(-12).join(", ")}`);
     assert.equal(await page.getByTestId("crash").count(), 0, `crashed after ${done.slice(-12).join(", ")}`);
   }
-  // A result takes the place of the caption.
-  await page.locator("[data-testid=now]:visible, [data-testid=result]").first().waitFor();
+  // A result takes the place of the caption, and so do the sentences of two runs.
+  await page.locator("[data-testid=now]:visible, [data-testid=result], [data-testid=sentence]:visible").first().waitFor();
 });

@@ -17,7 +17,7 @@ for (const [lang, locale, names] of [
 ]) {
   test(`the header leads through the site and keeps the language: ${lang}`, async (t) => {
     const page = await visit(t, `${lang}/two-crashes.html`, { locale, width: 320 });
-    const landmarks = ["[data-testid=diagram]", "#partitions", ".library", "#question", "[data-testid=editor]", ".manual"];
+    const landmarks = ["[data-testid=diagram]", "#partitions", ".library", "#question", "[data-testid=start-post]", ".manual"];
     const links = page.locator(".site-header nav:visible a");
     for (const [index, landmark] of landmarks.entries()) {
       await links.nth(index).click();

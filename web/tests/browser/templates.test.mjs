@@ -12,6 +12,7 @@ import { DIST } from "./browser.mjs";
 import { UNLISTED } from "./unlisted.mjs";
 
 const { liquid } = await tsImport("../../tooling/build/liquid.ts", import.meta.url);
+const { figureLink } = await tsImport("../../elements/figure/link.ts", import.meta.url);
 
 const read = (path) => readFileSync(join(DIST, path), "utf8");
 const slugs = JSON.parse(read("library.json")).scenarios.map(({ slug }) => slug);
@@ -40,7 +41,10 @@ test("no place of the page has the name of a scenario", () => {
 test("every link within the page and every word that can be pressed has its target", () => {
   for (const page of learn) {
     for (const word of page.querySelectorAll("[data-term]").map((it) => it.getAttribute("data-term"))) assert.ok(page.getElementById(`word-${word}`), word);
-    for (const anchor of values(page, "[href^='#']", "href")) assert.ok(page.getElementById(anchor.slice(1)), anchor);
+    for (const anchor of values(page, "[href^='#']", "href")) assert.ok(page.getElementById(anchor.slice(1)) ?? figureLink(anchor.slice(1)), anchor);
+    for (const link of page.querySelectorAll("[href^='#']").filter((it) => figureLink(it.getAttribute("href").slice(1)))) {
+      assert.ok(link.closest("section").querySelector("highwater-figure"), link.text);
+    }
   }
 });
 
