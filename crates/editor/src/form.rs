@@ -11,6 +11,7 @@ use crate::figure_edit::open;
 #[derive(Debug, Serialize)]
 #[serde(rename_all = "camelCase")]
 pub struct Form {
+    pub title: String,
     pub names: Names,
     pub controls: Vec<&'static str>,
     /// The side that the other fields are about.
@@ -42,6 +43,7 @@ impl Form {
         let count = take.scenes().len();
         let events = if has_events { take.events_without_scene(lang) } else { Vec::new() };
         Some(Form {
+            title: figure.title(lang).to_owned(),
             names: Names::of(text)?,
             controls: figure.model().controls().iter().map(|control| control.key()).collect(),
             side: figure.side(),

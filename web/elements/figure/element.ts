@@ -56,6 +56,9 @@ export class FigureElement extends HTMLElement implements HighwaterFigure {
     { rootMargin: "300px" },
   );
 
+  /** The side whose scenes the page's text counts. It is the side on which the figure opens. */
+  textSide = 0;
+
   private ownText?: string;
   private pointed?: FigureLink;
   private playback?: Playback;
@@ -140,6 +143,12 @@ export class FigureElement extends HTMLElement implements HighwaterFigure {
 
   go(scene: number): void {
     this.whenLoaded(() => this.playback?.go(scene));
+  }
+
+  /** Shows a scene that the page's text names, also if the reader has selected the other side. */
+  goToTextScene(scene: number): void {
+    this.whenLoaded(() => this.state?.side !== this.textSide && this.playback?.choose(this.textSide));
+    this.go(scene);
   }
 
   /** Selects a side of the switch, counted from 0. */
@@ -273,6 +282,7 @@ export class FigureElement extends HTMLElement implements HighwaterFigure {
     const hadFocus = this.shadowRoot?.activeElement;
     this.playback?.dispose();
     this.playback = playback;
+    this.textSide = playback.outline.side;
     this.resize();
     this.frame.replaceChildren(...playback.view.children);
     playback.picture.point(this.pointed);

@@ -66,7 +66,7 @@ export function connectProse(): void {
 
 function markItems(): void {
   for (const { kind, value, figure, item } of connections.values()) {
-    if (kind === "scene") item.ariaCurrent = Number(value) === figure.state?.scene ? "step" : null;
+    if (kind === "scene") item.ariaCurrent = Number(value) === figure.state?.scene && figure.state.side === figure.textSide ? "step" : null;
   }
 }
 
@@ -104,7 +104,7 @@ function press(event: MouseEvent): void {
   event.stopPropagation();
   const { kind, value, figure, item } = connection;
   if (kind === "scene" && value === "next") void figure.next();
-  else if (kind === "scene") figure.go(Number(value));
+  else if (kind === "scene") figure.goToTextScene(Number(value));
   else if (kind === "side") figure.choose(Number(value) - 1);
   else if (kind === "set") figure.setControl(...value.split("=") as [string, string]);
   // Safari does not focus a link that is clicked.

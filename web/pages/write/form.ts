@@ -28,9 +28,10 @@ export const sceneOptions = (scenes: string[]): HTMLElement[] => scenes.map((tex
 const withPlayer = <Result>(text: string, use: (player: Player) => Result) => usePlayer(Player, text, {}, lang, use);
 
 export class FigureForm {
+  private readonly title = element("input", { name: "title" });
   private readonly brokers = element("div", { role: "group", "aria-label": messages.brokerNames });
   private readonly records = element("div", { role: "group", "aria-label": messages.recordNames });
-  private readonly topic = element("input", { name: "topic" });
+  private readonly topic = element("input", { name: "topic", size: "10" });
   private readonly offset = element("input", { name: "offset", type: "number", min: "0", max: "1000" });
   private readonly offsetField = field(messages.firstOffset, this.offset);
   /** Says how Kafka counts, which a note often does otherwise. */
@@ -50,10 +51,13 @@ export class FigureForm {
   /** `flush` calls `show` if the text has been typed in since. */
   constructor(flush: () => void) {
     for (const type of ["pointerdown", "focusin"]) this.root.addEventListener(type, flush);
-    this.names.append(element("div", { class: "fields" }, this.brokers, this.records, field(messages.topicName, this.topic), this.offsetField), this.offsetHint);
+    this.names.append(element("div", { class: "fields" }, field(messages.editTitle, this.title), this.brokers, this.records, field(messages.topicName, this.topic), this.offsetField), this.offsetHint);
     this.scenes.append(element("div", { class: "fields" }, this.sideField, field(messages.openingScene, this.opening), field(messages.addScene, this.events)));
     this.controls.append(...this.boxes.map((box) => element("label", {}, box, CONTROL_NAMES[box.value])));
-    this.names.addEventListener("change", ({ target }) => this.rename(target === this.offset));
+    this.names.addEventListener("change", ({ target }) => {
+      if (target === this.title) this.edit(this.names, () => ({ title: this.title.value }));
+      else this.rename(target === this.offset);
+    });
     this.scenes.addEventListener("toggle", () => this.show(this.shown?.target));
     this.controls.addEventListener("change", () => this.edit(this.controls, () => ({ controls: this.boxes.filter(({ checked }) => checked).map(({ value }) => value).join() })));
     this.side.addEventListener("change", () => this.chooseSide());
@@ -71,6 +75,7 @@ export class FigureForm {
     this.shown = target && form && { target, form };
     this.root.hidden = !form;
     if (!target || !form) return undefined;
+    this.title.value = form.title;
     this.showNames(form.names);
     for (const box of this.boxes) box.checked = form.controls.includes(box.value);
     if (this.scenes.open) this.showSides(target.libraryText ?? target.text);

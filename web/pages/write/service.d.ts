@@ -50,6 +50,7 @@ declare module "wasm:editor" {
   }
 
   export interface Form {
+    title: string;
     names: Names;
     controls: string[];
     side: number;

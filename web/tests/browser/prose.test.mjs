@@ -80,10 +80,11 @@ test("a list drives a library figure without the module, from above and below, a
 test("a figure is published on the side and with the settings that the preview shows", async (t) => {
   const { page } = await open(t, { hash: "" });
   await page.getByTestId("start-post").click();
-  await write(page, "```hw\nscenario two-crashes\n```\n\n```hw\nscenario acks-and-a-crash\ncontrols acks\n```");
+  await write(page, "[Step](#scene-2)\n\n```hw\nscenario two-crashes\n```\n\n```hw\nscenario acks-and-a-crash\ncontrols acks\n```");
   const preview = page.frameLocator("iframe");
   await preview.locator("highwater-figure").first().scrollIntoViewIfNeeded();
   await preview.getByRole("button", { name: "Kafka 0.11" }).click();
+  await preview.getByRole("link", { name: "Step" }).click();
   await preview.locator("highwater-figure").last().scrollIntoViewIfNeeded();
   await preview.getByRole("button", { name: "1", exact: true }).click();
   await preview.locator("[data-run=now]").waitFor();
@@ -108,10 +109,19 @@ test("steps with circled numbers keep their scenes when the form adds one, and t
   await page.locator("[name=event]:visible").selectOption({ index: 1 });
   assert.equal(await page.getByLabel("② Last").inputValue(), "8");
   await page.locator("[name=opening]:visible").selectOption("3");
+  await page.locator("[name=title]:visible").fill("The record stays");
+  await page.keyboard.press("Tab");
   const saved = await publish(t, page, (await savedNote(page, "Link or file", "Save HTML")).content.toString());
   await saved.locator(".dots[aria-label^='Scene 3 of 8']").waitFor();
   await saved.locator("[aria-pressed=true]", { hasText: "Kafka 0.11" }).waitFor();
-  await saved.getByRole("link", { name: "(scene 8)" }).click();
-  await saved.locator("a[aria-current]").waitFor();
+  await saved.locator("highwater-figure", { hasText: "The record stays" }).waitFor();
+  // The second press comes after the reader has selected the other side.
+  for (let press = 0; press < 2; press += 1) {
+    await saved.getByRole("listitem").last().click({ position: { x: 2, y: 8 } });
+    await saved.locator("li[aria-current]").waitFor();
+    await saved.getByRole("button", { name: "Kafka 0.11", pressed: true }).waitFor();
+    await saved.getByRole("button", { name: "Kafka 0.10" }).click();
+    assert.equal(await saved.locator("li[aria-current]").count(), 0);
+  }
   assert.equal(await figure.count(), 1);
 });

@@ -7,7 +7,7 @@ import type { Block } from "../../../npm/src/blocks.ts";
 import type { Editor } from "../editor.ts";
 import type { FigureForm, sceneOptions } from "../form.ts";
 import { messages } from "./messages.ts";
-import { lastLineOf, listOf, withNameLinks, withScene } from "./prose.ts";
+import { lastLineOf, listOf, withAttachedItem, withNameLinks, withScene } from "./prose.ts";
 
 export interface FormPage {
   editor: Editor;
@@ -43,7 +43,7 @@ export class BlockForm {
     this.items.replaceChildren(...items.map(({ index, text, scene }) => {
       const select = element("select", {}, element("option", { value: "" }, messages.noScene), ...this.page.sceneOptions(form.scenes));
       select.value = String(scene ?? "");
-      select.addEventListener("change", () => this.editLines((lines) => lines.map((line, other) => (other === index ? withScene(lines, index, block, Number(select.value)) : line))));
+      select.addEventListener("change", () => this.editLines((lines) => withAttachedItem(lines, index, block, Number(select.value))));
       return element("label", {}, element("span", {}, text), select);
     }));
     if (focused >= 0) this.items.querySelectorAll("select")[focused].focus();

@@ -86,7 +86,12 @@ function chosenIn(figure: Partial<FigureElement> & Element): Chosen | undefined 
 
 const reportChoices = () => parent.postMessage([...main.querySelectorAll(FIGURES)].map(chosenIn), "*");
 
-main.addEventListener("highwater-scene", reportChoices);
+main.addEventListener("highwater-scene", ({ target }) => {
+  const figure = target as FigureElement;
+  // The figure will be published on the side that the author has selected.
+  figure.textSide = figure.state?.side ?? 0;
+  reportChoices();
+});
 
 document.adoptedStyleSheets = [styleSheet(PAGE_CSS + NOTE_CSS + FRAME_CSS)];
 

@@ -49,6 +49,14 @@ export function withScene(lines: string[], index: number, block: Block, scene?: 
   return scene ? `${line} [${format(messages.sceneLink, { scene })}](#scene-${scene}${index > block.line ? "-above" : ""})` : line;
 }
 
+/** The lines with one item attached to a scene. Steps with circled numbers become a Markdown list, so that each can be pressed. */
+export function withAttachedItem(lines: string[], index: number, block: Block, scene?: number): string[] {
+  const edited = [...lines];
+  edited[index] = withScene(lines, index, block, scene);
+  for (const item of listOf(lines, block)) edited[item.index] = edited[item.index].replace(/^\s*(?=[①-⑳])/, "$&- ");
+  return edited;
+}
+
 /** The paragraph that ends at a line, or else the one before it. */
 export function paragraphAt(lines: string[], index: number): number[] {
   const indices = section(lines, index, -1).slice(0, PARAGRAPH_LINES_MAX);
