@@ -13,6 +13,8 @@ export interface Visit {
   generator: Generator;
   figure: Locator;
   errors: string[];
+  /** The text that the site has to publish for the figure. */
+  source: string;
 }
 
 /** Throws if it fails, and returns false if the site has no such feature. */
@@ -38,7 +40,7 @@ export async function load(page: Page, { ready = "body" }: Generator, url: strin
   await page.locator(ready).first().waitFor({ state: "attached" });
 }
 
-export async function openSite(browser: Browser, generator: Generator, url: string): Promise<Visit> {
+export async function openSite(browser: Browser, generator: Generator, url: string, hasPlugin = false): Promise<Visit> {
   const page = await newPage(browser, url);
   const errors: string[] = [];
   page.on("pageerror", (error) => errors.push(error.message));
@@ -51,12 +53,13 @@ export async function openSite(browser: Browser, generator: Generator, url: stri
   const shown = figure.waitFor().catch(() => undefined);
   if (generator.hydration) await page.route(generator.hydration, (route) => shown.then(() => route.fallback()));
   await load(page, generator, url);
-  return { page, generator, figure, errors };
+  // A plugin leaves out the comments.
+  return { page, generator, figure, errors, source: hasPlugin ? SCENARIO.replace(/^#.*\n/, "") : SCENARIO };
 }
 
-async function plays({ figure }: Visit): Promise<void> {
+async function plays({ figure, source }: Visit): Promise<void> {
   await figure.waitFor();
-  assert.equal(decodeURIComponent((await figure.getAttribute("data-source")) ?? "").trim(), SCENARIO);
+  assert.equal(decodeURIComponent((await figure.getAttribute("data-source")) ?? "").trim(), source);
   await figure.evaluate((element: HighwaterFigure) => element.go(1));
   assert.equal(await figure.locator(".say").innerText(), /^say en "(.*)"/m.exec(SCENARIO)?.[1]);
   await figure.locator(".go").click();

@@ -63,7 +63,7 @@ async function checkSite(generator: Generator, recipe: Recipe): Promise<string[]
     writeSite(generator, recipe, folder);
     for (const command of recipe.commands) run(command, folder, { SITE_URL: server.url });
     if (record && method === "script") await recordMarkup(generator, server.url);
-    const visit = await openSite(browser, generator, server.url);
+    const visit = await openSite(browser, generator, server.url, hasPlugin(recipe));
     try {
       for (const check of Object.values(CHECKS)) cells.push((await check(visit)) === false ? "–" : "ok");
     } finally {
