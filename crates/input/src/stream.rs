@@ -33,15 +33,17 @@ impl Source for Vec<u8> {
     }
 
     fn for_each_chunk(&self, visit: Visit<'_>) -> io::Result<()> {
-        read_chunks(&self[..], self.len(), visit)
+        read_chunks(&mut &self[..], self.len(), visit)
     }
 }
 
 /// Decodes `size` bytes as [`decode`](crate::decode) does.
 ///
+/// A generic function would be compiled with its caller's lower optimization, and read several times as slowly.
+///
 /// # Errors
 /// The reader fails, or ends too soon.
-pub fn read_chunks(reader: impl Read, size: usize, visit: Visit<'_>) -> io::Result<()> {
+pub fn read_chunks(reader: &mut dyn Read, size: usize, visit: Visit<'_>) -> io::Result<()> {
     let mut bytes = reader.take(size as u64);
     let decoder = DecodeReaderBytesBuilder::new()
         .encoding(Some(encoding_rs::UTF_8))

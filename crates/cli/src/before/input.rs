@@ -27,7 +27,7 @@ impl Source for OpenFile {
 
     fn for_each_chunk(&self, visit: Visit<'_>) -> io::Result<()> {
         (&self.file).rewind()?;
-        read_chunks(&self.file, self.size(), visit)
+        read_chunks(&mut &self.file, self.size(), visit)
     }
 }
 

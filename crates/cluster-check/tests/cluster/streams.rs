@@ -55,7 +55,7 @@ impl Source for Rotated {
 
     fn for_each_chunk(&self, visit: Visit<'_>) -> io::Result<()> {
         let left = self.after.saturating_sub(self.read.fetch_add(self.size(), Ordering::Relaxed));
-        read_chunks(&self.bytes[..left.min(self.size())], self.size(), visit)
+        read_chunks(&mut &self.bytes[..left.min(self.size())], self.size(), visit)
     }
 }
 
