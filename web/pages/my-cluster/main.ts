@@ -21,7 +21,8 @@ async function start(): Promise<void> {
   const focused = document.activeElement?.id;
   installCatalog(lang, catalog);
   mount(lang, document.querySelector("textarea")?.value ?? "", wantsExample);
-  if (focused) requestAnimationFrame(() => document.getElementById(focused)?.focus());
+  // A paste can arrive before the next frame.
+  if (focused) document.getElementById(focused)?.focus();
 }
 
 start().catch((error: unknown) => whenParsed(() => {

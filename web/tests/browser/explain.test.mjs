@@ -71,3 +71,15 @@ test("a damaged entry is reported with its line", async (t) => {
   await page.getByText("line 4: expected a checkpoint entry").waitFor();
   assert.equal(await answer.count(), 0);
 });
+
+test("a paste arrives although the module has replaced the form since the last frame", async (t) => {
+  const module = Promise.withResolvers();
+  const prepare = (page) => page.route(/cluster_bg/, (route) => module.promise.then(() => route.continue()));
+  const { page } = await open(t, { path: "before.html", started: false, waitUntil: "domcontentloaded", prepare });
+  await page.locator(".boot #description").focus();
+  await page.evaluate(() => void (globalThis.requestAnimationFrame = () => 0));
+  module.resolve();
+  await page.locator("#question").waitFor({ state: "attached" });
+  await page.keyboard.insertText("acks=1");
+  assert.equal(await page.locator("#description").inputValue(), "acks=1");
+});
