@@ -1,6 +1,6 @@
 // The form beside a preview: a figure's names, its scenes and its controls. Every change goes into the text.
 
-import { editFigure, type FigureEdit, figureForm, type Form, type Names, Player, rename } from "wasm:editor";
+import { editFigure, type FigureEdit, figureForm, type Form, Player, rename } from "wasm:editor";
 
 import { CONTROL_NAMES } from "../../elements/figure/controls.ts";
 import { type Content, element } from "../../elements/figure/dom.ts";
@@ -71,12 +71,13 @@ export class FigureForm {
   /** Without a target, or for a text with errors, the form is hidden. */
   show(target?: FormTarget): Form | undefined {
     const form = target && figureForm(target.text, target.libraryText, target.side, this.scenes.open, lang);
-    if (target?.text !== this.shown?.target.text) this.status.remove();
+    const isNewText = target?.text !== this.shown?.target.text;
+    if (isNewText) this.status.remove();
     this.shown = target && form && { target, form };
     this.root.hidden = !form;
     if (!target || !form) return undefined;
-    this.title.value = form.title;
-    this.showNames(form.names);
+    // The same text is shown again when its preview loads, and the author may be typing a name by then.
+    if (isNewText) this.showNames(form);
     for (const box of this.boxes) box.checked = form.controls.includes(box.value);
     if (this.scenes.open) this.showSides(target.libraryText ?? target.text);
     this.opening.replaceChildren(...sceneOptions(form.scenes.slice(0, form.hasResult ? -1 : undefined)));
@@ -106,7 +107,8 @@ export class FigureForm {
     })));
   }
 
-  private showNames({ brokers, records, topic, firstOffset }: Names): void {
+  private showNames({ title, names: { brokers, records, topic, firstOffset } }: Form): void {
+    this.title.value = title;
     for (const [group, names] of [[this.brokers, brokers], [this.records, records]] as const) {
       // The fields stay, so that Tab leads on from one whose change has just been applied.
       if (group.childElementCount !== names.length + 1) {

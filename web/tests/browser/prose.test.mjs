@@ -85,6 +85,7 @@ test("a figure is published on the side and with the settings that the preview s
   await preview.locator("highwater-figure").first().scrollIntoViewIfNeeded();
   await preview.getByRole("button", { name: "Kafka 0.11" }).click();
   await preview.getByRole("link", { name: "Step" }).click();
+  await preview.locator("a[aria-current]").waitFor();
   await preview.locator("highwater-figure").last().scrollIntoViewIfNeeded();
   await preview.getByRole("button", { name: "1", exact: true }).click();
   await preview.locator("[data-run=now]").waitFor();
@@ -124,4 +125,17 @@ test("steps with circled numbers keep their scenes when the form adds one, and t
     assert.equal(await saved.locator("li[aria-current]").count(), 0);
   }
   assert.equal(await figure.count(), 1);
+});
+
+test("a name that is being typed stays when the preview reports a scene", async (t) => {
+  const { page } = await open(t, { hash: "" });
+  await page.getByTestId("start-post").click();
+  await write(page, "```hw\nscenario two-crashes\n```");
+  const figure = page.frameLocator("iframe").locator("highwater-figure");
+  await figure.locator(".go").waitFor();
+  await page.getByLabel("Brokers 1").fill("A");
+  await page.evaluate(() => void (globalThis.reported = new Promise((resolve) => addEventListener("message", () => setTimeout(resolve)))));
+  await figure.evaluate((element) => element.choose(1));
+  await page.evaluate(() => globalThis.reported);
+  assert.equal(await page.getByLabel("Brokers 1").inputValue(), "A");
 });

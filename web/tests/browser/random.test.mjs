@@ -59,5 +59,5 @@ test("random actions break nothing", async (t) => {
     assert.equal(await page.getByTestId("crash").count(), 0, `crashed after ${done.slice(-12).join(", ")}`);
   }
   // A result takes the place of the caption, and so do the sentences of two runs.
-  await page.locator("[data-testid=now]:visible, [data-testid=result], [data-testid=sentence]:visible").first().waitFor();
+  await page.locator("[data-testid=now]:visible, [data-testid=result], [data-testid=before-sentence]:visible").first().waitFor();
 });

@@ -42,9 +42,9 @@ test("every link within the page and every word that can be pressed has its targ
   for (const page of learn) {
     for (const word of page.querySelectorAll("[data-term]").map((it) => it.getAttribute("data-term"))) assert.ok(page.getElementById(`word-${word}`), word);
     for (const anchor of values(page, "[href^='#']", "href")) assert.ok(page.getElementById(anchor.slice(1)) ?? figureLink(anchor.slice(1)), anchor);
-    for (const link of page.querySelectorAll("[href^='#']").filter((it) => figureLink(it.getAttribute("href").slice(1)))) {
-      assert.ok(link.closest("section").querySelector("highwater-figure"), link.text);
-    }
+    const figureLinks = page.querySelectorAll("[href^='#']").filter((link) => figureLink(link.getAttribute("href").slice(1)));
+    assert.ok(figureLinks.length >= 3);
+    for (const link of figureLinks) assert.ok(link.closest("section").querySelector("highwater-figure"), link.text);
   }
 });
 
