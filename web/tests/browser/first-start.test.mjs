@@ -6,7 +6,7 @@ import { once } from "node:events";
 import { cpSync, mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { test } from "node:test";
+import { after, test } from "node:test";
 import { setTimeout as delay } from "node:timers/promises";
 
 import { transformSync } from "esbuild";
@@ -54,9 +54,11 @@ test("one address shows the progress, the preview and the site, and closes with 
   assert.deepEqual(await once(server, "exit"), [0, null]);
 });
 
+// The page loads files from this folder until it is closed, which is after its test.
+const folder = mkdtempSync(join(tmpdir(), "highwater-preview-"));
+after(() => rmSync(folder, { recursive: true }));
+
 test("the preview has a working playground without the site generator", async (t) => {
-  const folder = mkdtempSync(join(tmpdir(), "highwater-preview-"));
-  t.after(() => rmSync(folder, { recursive: true }));
   // The release's modules and catalogs stand in for those that the command compiles.
   const modules = join(process.env.HIGHWATER_CLI, "../../modules/release");
   const options = { cwd: new URL("../..", import.meta.url), env: { ...process.env, HIGHWATER_STAGING: folder, HIGHWATER_MODULES: modules } };
