@@ -1,5 +1,6 @@
-//! Gives a figure the names and the first offset of an author's note, in its statements and in its captions.
+//! Gives a figure the names, the first offset and the leader epoch of an author's note, in its statements and in its captions.
 
+mod epoch;
 mod offset;
 
 use highwater_assessment::mistakes;
@@ -29,6 +30,8 @@ pub struct Names {
     pub topic: String,
     /// The offset of the first record that the script writes; `None` if a group, a load or several partitions rule out another.
     pub first_offset: Option<u32>,
+    /// The leader epoch at the start; `None` without preloaded records, or with several partitions.
+    pub epoch: Option<u32>,
 }
 
 impl Names {
@@ -40,6 +43,7 @@ impl Names {
             records: batches(&Lines::new(text)).into_iter().map(|(name, _)| name).collect(),
             topic: scenario.topics().first()?.name.to_string(),
             first_offset: offset::first(&scenario),
+            epoch: epoch::first(&scenario),
         })
     }
 }
@@ -84,14 +88,23 @@ pub fn rename(text: &str, new: &Names, lang: Lang) -> Result<String, String> {
         }
     }
     let mut edited = with_names(text, &old, new);
-    if let Some((from, to)) = old.first_offset.zip(new.first_offset).filter(|(from, to)| from != to)
-    {
+    let change = |old: Option<u32>, new| old.zip(new).filter(|(from, to)| from != to);
+    if let Some((from, to)) = change(old.first_offset, new.first_offset) {
         edited = offset::moved(&edited, from, to, lang)?;
+    }
+    if let Some((from, to)) = change(old.epoch, new.epoch) {
+        edited = epoch::moved(&edited, from, to, lang)?;
     }
     if let Err(errors) = Scenario::parse(&edited) {
         return Err(mistakes::mistake(&errors[0], lang).1);
     }
     if story(&edited) == story(text) { Ok(edited) } else { Err(author::story_changes(lang)) }
+}
+
+/// A number that is as far from `to` as it was from `from`.
+fn shifted(number: &str, from: u32, to: u32) -> Option<String> {
+    let sum = u64::from(number.parse::<u32>().ok()?) + u64::from(to);
+    Some(sum.checked_sub(from.into())?.to_string())
 }
 
 /// Which scenes of each side lose a record, and the number of problems.
@@ -176,8 +189,7 @@ fn set_broker_names(cluster: &mut Line, names: Option<String>) {
         cluster.remove(start..start + 3 + 2 * commas);
     }
     if let Some(names) = names {
-        let last = cluster.len() - 1;
-        cluster.set(last, format!("{} names={names}", cluster.word(last)));
+        cluster.push(&format!("names={names}"));
     }
 }
 

@@ -55,10 +55,25 @@ impl Line {
         self.tokens[index].text = text;
     }
 
+    /// Replaces what follows `key=`, or adds both at the end.
     pub(crate) fn set_value(&mut self, key: &str, value: String) {
-        if let Some(index) = self.value_index(key) {
-            self.set(index, value);
+        match self.value_index(key) {
+            Some(index) => self.set(index, value),
+            None => self.push(&format!("{key}={value}")),
         }
+    }
+
+    pub(crate) fn push(&mut self, text: &str) {
+        self.tokens.push(Token { space: " ".into(), text: text.into(), category: Category::Name });
+    }
+
+    /// Whether a token is the value of a comparison whose condition has one of these words.
+    pub(crate) fn is_compared(&self, index: usize, subjects: &[&str]) -> bool {
+        let earlier = Vec::from_iter(self.words().take(index));
+        let condition =
+            earlier.rsplit(|word| ["and", "or", "if", "in", "when"].contains(word)).next();
+        matches!(condition, Some([words @ .., "=" | "<" | "<=" | ">" | ">="])
+            if words.iter().any(|word| subjects.contains(word)))
     }
 
     pub(crate) fn remove(&mut self, tokens: Range<usize>) {

@@ -108,6 +108,20 @@ fn no_picture_or_sentence_of_the_library_has_the_id_of_a_named_broker() {
 }
 
 #[test]
+fn a_name_without_room_keeps_its_number() {
+    let text = "scenario s\ncluster kafka=4.4 brokers=2 names=production-kafka-1,production-kafka-2\ntopic t rf=2
+        produce test_message1\nproduce test_message2\nuntil acked test_message2\nsay en \"Done.\"";
+    let figure = open(Scenario::parse(text).unwrap());
+    let last = figure.take().unwrap().scenes().len() - 1;
+    let picture = |size| figure.picture((last, figure.beat_count(last)), size, false, Lang::En);
+    let svg = SIZES.map(picture).concat();
+    let labels = Vec::from_iter(svg.split(['<', '>']).filter(|it| it.contains('…')));
+    for (start, end) in [("pro", "…1"), ("pro", "…2"), ("t", "…1"), ("t", "…2")] {
+        assert!(labels.iter().any(|it| it.starts_with(start) && it.ends_with(end)), "{labels:?}");
+    }
+}
+
+#[test]
 fn a_broker_that_a_slider_adds_continues_the_names() {
     for (names, expected) in [
         ("A,B", "A B C D"),

@@ -81,6 +81,7 @@ fn page_texts(slug: &str, figure: &Figure, lang: Lang) -> Value {
         "procedures": Value::from_iter(procedures),
         "settings": Some(figure.current_settings().write()).filter(|it| !it.is_empty()),
         "kafka": versions(figure),
+        "sides": figure.sides(),
         "controls": Vec::from_iter(figure.relevant_controls().iter().map(|it| it.key())).join(","),
         "firstCaption": figure.take().map(|take| take.text(take.opening_scene(), lang)),
     })

@@ -56,9 +56,6 @@ export class FigureElement extends HTMLElement implements HighwaterFigure {
     { rootMargin: "300px" },
   );
 
-  /** The side whose scenes the page's text counts. It is the side on which the figure opens. */
-  textSide = 0;
-
   private ownText?: string;
   private pointed?: FigureLink;
   private playback?: Playback;
@@ -113,6 +110,11 @@ export class FigureElement extends HTMLElement implements HighwaterFigure {
     return this.playback?.outline;
   }
 
+  /** Whether the scenes are those that the page's text counts. */
+  get showsTextRun(): boolean {
+    return this.playback?.textSide === this.outline?.side;
+  }
+
   /** The distance from the top of the figure to the end of its picture. */
   get pictureEnd(): number {
     const picture = this.playback?.picture.root;
@@ -145,10 +147,20 @@ export class FigureElement extends HTMLElement implements HighwaterFigure {
     this.whenLoaded(() => this.playback?.go(scene));
   }
 
-  /** Shows a scene that the page's text names, also if the reader has selected the other side. */
+  /** Shows a scene that the page's text names, also if the reader has selected the other side or moved a control. */
   goToTextScene(scene: number): void {
-    this.whenLoaded(() => this.state?.side !== this.textSide && this.playback?.choose(this.textSide));
+    this.whenLoaded(() => {
+      const { playback } = this;
+      if (!playback || this.showsTextRun) return;
+      if (playback.textSide === undefined) this.tryToOpen({ source: playback.source });
+      else playback.choose(playback.textSide);
+    });
     this.go(scene);
+  }
+
+  /** For the Write page, which publishes the run that is shown: the text counts its scenes from now on. */
+  keepShownRun(): void {
+    if (this.playback) this.playback.textSide = this.playback.outline.side;
   }
 
   /** Selects a side of the switch, counted from 0. */
@@ -282,7 +294,6 @@ export class FigureElement extends HTMLElement implements HighwaterFigure {
     const hadFocus = this.shadowRoot?.activeElement;
     this.playback?.dispose();
     this.playback = playback;
-    this.textSide = playback.outline.side;
     this.resize();
     this.frame.replaceChildren(...playback.view.children);
     playback.picture.point(this.pointed);

@@ -30,6 +30,8 @@ export class Playback {
   readonly picture: Picture;
   readonly view: View;
   outline: Outline;
+  /** The side whose scenes the page's text counts. After a change of the settings, it counts those of neither side. */
+  textSide?: number;
   /** The stored scenes, until `module` replaces them. */
   private player: ScenePlayer;
   private module?: Player;
@@ -40,9 +42,10 @@ export class Playback {
   private animation = new AbortController();
 
   /** Without stored scenes, the module has to be loaded. */
-  constructor(private readonly host: HTMLElement, private readonly source: Source, fullScreen: FullScreen, open: () => Player, stored?: ScenePlayer) {
+  constructor(private readonly host: HTMLElement, readonly source: Source, fullScreen: FullScreen, open: () => Player, stored?: ScenePlayer) {
     this.player = stored ?? (this.module = open());
     this.outline = this.player.outline();
+    this.textSide = this.outline.side;
     const hasControls = this.outline.controls.length > 0;
     if (stored) {
       this.handover = new Handover(source.lang, {
@@ -168,12 +171,14 @@ export class Playback {
   reconfigure(name: string, value: string): void {
     if (!this.module) return this.handover?.move(name, value);
     const change = this.module.reconfigure(`${name}=${value}`);
+    this.textSide = undefined;
     this.reload();
     this.show(false, change);
   }
 
   private closeBefore(module: Player): void {
     module.compare(null);
+    this.textSide = undefined;
     this.reload();
     this.show();
   }

@@ -66,7 +66,7 @@ export function connectProse(): void {
 
 function markItems(): void {
   for (const { kind, value, figure, item } of connections.values()) {
-    if (kind === "scene") item.ariaCurrent = Number(value) === figure.state?.scene && figure.state.side === figure.textSide ? "step" : null;
+    if (kind === "scene") item.ariaCurrent = Number(value) === figure.state?.scene && figure.showsTextRun ? "step" : null;
   }
 }
 

@@ -21,6 +21,11 @@ export interface FormTarget {
 
 const field = (label: string, ...controls: HTMLElement[]) => element("label", {}, element("span", {}, label), ...controls);
 
+/** A name is one word of the scenario language. */
+const nameIn = ({ value }: HTMLInputElement) => value.trim().replace(/\s+/g, "_");
+
+const numberIn = (input: HTMLInputElement) => (input.value && input.checkValidity() ? input.valueAsNumber : undefined);
+
 const shortened = (text: string) => (text.length > 70 ? `${text.slice(0, 69)}…` : text);
 
 export const sceneOptions = (scenes: string[]): HTMLElement[] => scenes.map((text, index) => element("option", { value: String(index + 1) }, `${index + 1}. ${shortened(text)}`));
@@ -34,6 +39,8 @@ export class FigureForm {
   private readonly topic = element("input", { name: "topic", size: "10" });
   private readonly offset = element("input", { name: "offset", type: "number", min: "0", max: "1000" });
   private readonly offsetField = field(messages.firstOffset, this.offset);
+  private readonly epoch = element("input", { name: "epoch", type: "number", min: "0", max: "1000" });
+  private readonly epochField = field(messages.leaderEpoch, this.epoch);
   /** Says how Kafka counts, which a note often does otherwise. */
   readonly offsetHint = element("p", { class: "hint" });
   private readonly names = element("details", { class: "names", open: "" }, element("summary", {}, messages.names));
@@ -51,12 +58,12 @@ export class FigureForm {
   /** `flush` calls `show` if the text has been typed in since. */
   constructor(flush: () => void) {
     for (const type of ["pointerdown", "focusin"]) this.root.addEventListener(type, flush);
-    this.names.append(element("div", { class: "fields" }, field(messages.editTitle, this.title), this.brokers, this.records, field(messages.topicName, this.topic), this.offsetField), this.offsetHint);
+    this.names.append(element("div", { class: "fields" }, field(messages.editTitle, this.title), this.brokers, this.records, field(messages.topicName, this.topic), this.offsetField, this.epochField), this.offsetHint);
     this.scenes.append(element("div", { class: "fields" }, this.sideField, field(messages.openingScene, this.opening), field(messages.addScene, this.events)));
     this.controls.append(...this.boxes.map((box) => element("label", {}, box, CONTROL_NAMES[box.value])));
     this.names.addEventListener("change", ({ target }) => {
       if (target === this.title) this.edit(this.names, () => ({ title: this.title.value }));
-      else this.rename(target === this.offset);
+      else this.rename(target as HTMLInputElement);
     });
     this.scenes.addEventListener("toggle", () => this.show(this.shown?.target));
     this.controls.addEventListener("change", () => this.edit(this.controls, () => ({ controls: this.boxes.filter(({ checked }) => checked).map(({ value }) => value).join() })));
@@ -107,7 +114,7 @@ export class FigureForm {
     })));
   }
 
-  private showNames({ title, names: { brokers, records, topic, firstOffset } }: Form): void {
+  private showNames({ title, names: { brokers, records, topic, firstOffset, epoch } }: Form): void {
     this.title.value = title;
     for (const [group, names] of [[this.brokers, brokers], [this.records, records]] as const) {
       // The fields stay, so that Tab leads on from one whose change has just been applied.
@@ -120,16 +127,17 @@ export class FigureForm {
     this.topic.value = topic;
     this.offset.value = String(firstOffset ?? "");
     this.offsetField.hidden = firstOffset === undefined;
+    this.epoch.value = String(epoch ?? "");
+    this.epochField.hidden = epoch === undefined;
     this.offsetHint.textContent = firstOffset ? format(messages.offsetHint, { last: firstOffset - 1, next: firstOffset }) : "";
   }
 
-  private rename(isOffset: boolean): void {
-    if (!this.shown || (isOffset && !this.offset.reportValidity())) return;
+  private rename(changed: HTMLInputElement): void {
+    if (!this.shown || !changed.reportValidity()) return;
     const { target } = this.shown;
-    const [brokers, records] = [this.brokers, this.records].map((group) => [...group.querySelectorAll("input")].map(({ value }) => value.trim()));
-    const firstOffset = this.offset.value && this.offset.checkValidity() ? this.offset.valueAsNumber : undefined;
-    const result = rename(target.text, target.libraryText, { brokers, records, topic: this.topic.value.trim(), firstOffset }, lang);
-    this.report(this.names, "Err" in result ? result.Err : target.apply(result.Ok) ?? (isOffset ? messages.checkOffsets : undefined));
+    const [brokers, records] = [this.brokers, this.records].map((group) => [...group.querySelectorAll("input")].map(nameIn));
+    const result = rename(target.text, target.libraryText, { brokers, records, topic: nameIn(this.topic), firstOffset: numberIn(this.offset), epoch: numberIn(this.epoch) }, lang);
+    this.report(this.names, "Err" in result ? result.Err : target.apply(result.Ok) ?? (changed.type === "number" ? messages.checkNumbers : undefined));
   }
 
   private edit(section: HTMLElement, edit: (form: Form) => FigureEdit, addedScene?: number): void {

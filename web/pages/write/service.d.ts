@@ -47,6 +47,7 @@ declare module "wasm:editor" {
     records: string[];
     topic: string;
     firstOffset?: number;
+    epoch?: number;
   }
 
   export interface Form {

@@ -139,3 +139,40 @@ test("a name that is being typed stays when the preview reports a scene", async 
   await page.evaluate(() => globalThis.reported);
   assert.equal(await page.getByLabel("Brokers 1").inputValue(), "A");
 });
+
+test("steps in a drawn box become a list, a name with a space is linked, and a post without a heading gets a title", async (t) => {
+  const { page } = await open(t, { hash: "" });
+  await page.getByTestId("start-post").click();
+  const boxes = "┌─ Round 1 ──┐\n│ ① The leader has my record. │\n│      + its HW │\n│ ② A fetch. │\n└──┘\n   ↑ One remark,\n     in two lines.\n┌─ Round 2 ──┐\n│ ③ The HW moves. │\n└──┘";
+  await write(page, `A post.\n\n${boxes}\n\n\`\`\`hw\nscenario hw-timeline-100\n\`\`\``);
+  await page.getByLabel("Records 2").fill("my record");
+  await page.keyboard.press("Tab");
+  await page.getByText("Connect to the text").click();
+  for (const [index, step] of ["①", "②", "③"].entries()) await page.getByLabel(step).selectOption(String(index + 2));
+  assert.equal(await page.locator(".items select").count(), 3);
+  await page.getByRole("button", { name: "Link the names" }).click();
+  await page.getByLabel("Title of the post").fill("Two rounds");
+  await page.keyboard.press("Enter");
+  await page.getByLabel("Title of the post").waitFor({ state: "hidden" });
+  const saved = await publish(t, page, (await savedNote(page, "Link or file", "Save HTML")).content.toString());
+  assert.equal(await saved.locator("h1").innerText(), "Two rounds");
+  assert.deepEqual(await saved.locator("li").allInnerTexts().then((items) => items.map((item) => item.replace(/\s+/g, " "))), [
+    "① The leader has my record. (scene 2) + its HW", "② A fetch. (scene 3) ↑ One remark, in two lines.", "③ The HW moves. (scene 4)",
+  ]);
+  await saved.getByRole("link", { name: "(scene 3)" }).click();
+  await saved.getByRole("link", { name: "my record" }).hover();
+  await saved.locator(".c.pointed").nth(1).waitFor();
+});
+
+test("a step returns to the settings whose scenes it counts", async (t) => {
+  const { page } = await open(t);
+  const script = `<script src="${new URL("figure.js", page.url()).href}" defer></script>`;
+  const post = await publish(t, page, `<html lang="en">${script}<li><a href="#scene-2">Step</a></li><highwater-figure scenario="acks-and-a-crash" controls="acks"></highwater-figure>`);
+  await post.getByRole("button", { name: "1", exact: true }).click();
+  await post.locator("[data-run=now]").waitFor();
+  await post.locator("highwater-figure").evaluate((figure) => figure.go(2));
+  assert.equal(await post.locator("li[aria-current]").count(), 0);
+  await post.getByRole("link", { name: "Step" }).click();
+  await post.locator("li[aria-current]").waitFor();
+  assert.equal(await post.locator("[data-run=now]").count(), 0);
+});

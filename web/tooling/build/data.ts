@@ -13,7 +13,7 @@ interface Card {
 
 /** Only the fields that scripts read are listed. A template fails if it prints one that is missing. */
 interface Localized {
-  scenarios: Record<string, { title: string; controls: string }>;
+  scenarios: Record<string, { title: string; controls: string; sides: string[] }>;
   groups: { cards: Card[] }[];
   searchEntries: Entry[];
 }

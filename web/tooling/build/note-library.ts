@@ -12,7 +12,7 @@ export function writeNoteLibrary(): void {
     const cards = data[lang].groups.flatMap((group) => group.cards).flatMap((card) => [card, ...card.variants]);
     return cards.flatMap(({ address, title, summary }) => {
       const name = basename(address, ".html");
-      return name in data[lang].scenarios ? { name, title, summary } : [];
+      return name in data[lang].scenarios ? { name, title, summary, sides: data[lang].scenarios[name].sides } : [];
     });
   });
   const library: Library = { figures, texts: Object.fromEntries(data.scenarios.map(({ slug, text }) => [slug, text])) };

@@ -231,7 +231,17 @@ fn label(diagram: &Diagram<'_>, broker: &BrokerView, status: &[String], area: Bo
     let (above, pitch) = if font == Style::Title { (9, 18) } else { (8, 15) };
     let y = area.centre().1 - if has_two_lines { above } else { 0 };
     let names = [diagram.locale.broker(broker.id), diagram.locale.id(BrokerId(broker.id))];
-    let Some(name) = Line::first(&names, font, area.w) else { return Vec::new() };
+    // The crown after a short id has room beside the area.
+    let room = if only.is_some() && names[1].chars().count() > 2 { area.w - CROWN } else { area.w };
+    let name = Line::first(&names, font, room).or_else(|| {
+        let is_named = !diagram.locale.ids.names().is_empty();
+        if is_named {
+            Line::fit_name(&names, font, room)
+        } else {
+            Line::first(&names, font, area.w)
+        }
+    });
+    let Some(name) = name else { return Vec::new() };
     let mut x = area.x + name.width() + 4;
     let mut shapes = vec![name.at(area.x, y)];
     if let Some(style) = only.and_then(|lane| crown_style(diagram, lane)) {

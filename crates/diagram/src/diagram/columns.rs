@@ -14,6 +14,9 @@ use crate::draw::Style;
 use crate::layout::Box4;
 use crate::model::PartitionView;
 
+/// The room for a broker's name. A longer one loses the word before it, and then letters.
+const NAME_MAX: i32 = 100;
+
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub(super) struct Columns {
     /// The buttons of an interactive diagram; they have no width in any other.
@@ -253,8 +256,8 @@ fn aligned_body(diagram: &Diagram<'_>, card: Box4) -> Box4 {
 
 /// How much of `room` the label takes when it is left of `count` logs.
 fn label_width(diagram: &Diagram<'_>, room: Box4, count: i32) -> i32 {
-    let last = diagram.scene.brokers.last().map_or(0, |broker| broker.id);
-    let name = text_width(&diagram.locale.broker(last), Style::Strong);
+    let names = diagram.scene.brokers.iter().map(|broker| diagram.locale.broker(broker.id));
+    let name = names.map(|it| text_width(&it, Style::Strong)).max().unwrap_or(0).min(NAME_MAX);
     let has_group = diagram.groups().next().is_some();
     match room.w {
         _ if diagram.is_detailed => 132,

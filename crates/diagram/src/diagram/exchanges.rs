@@ -94,7 +94,9 @@ fn response_wordings(diagram: &Diagram<'_>, exchange: &Exchange) -> Vec<String> 
         _ if !is_request(exchange) => Vec::new(),
         Response::Error(_) => vec![text, marks::rejected(lang)],
         // Without the note, a shorter wording would say that the response has arrived.
-        _ if exchange.is_in_flight => vec![marks::in_flight(lang, text), marks::no_response(lang)],
+        _ if exchange.is_in_flight => {
+            vec![marks::in_flight(lang, text), marks::in_flight_short(lang)]
+        }
         _ => vec![text],
     }
 }

@@ -246,7 +246,7 @@ pub(super) fn name(label: &str, own: Box4, state: Style) -> Option<Shape> {
     let name = match label.strip_prefix('#') {
         // The first letters of a label say nothing about the record.
         Some(letters) => Line::first(&[label, letters], Style::Strong, own.w + 3),
-        None => Line::fit(&[label, short_name(label)], Style::Strong, own.w),
+        None => Line::fit_name(&[label, short_name(label)], Style::Strong, own.w),
     };
     name.map(|line| line.tone(state).centred(own.centre()))
 }

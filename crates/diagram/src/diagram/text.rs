@@ -50,6 +50,18 @@ impl Line {
         })
     }
 
+    /// As [`fit`](Line::fit), but a name keeps the number at its end, which tells it from the others.
+    pub(super) fn fit_name(wordings: &[impl AsRef<str>], font: Style, room: i32) -> Option<Line> {
+        Line::first(wordings, font, room).or_else(|| {
+            let name = wordings.last()?.as_ref();
+            let stem = name.trim_end_matches(|it: char| it.is_ascii_digit());
+            let number = &name[stem.len()..];
+            let ends = stem.char_indices().rev().filter(|(end, _)| *end > 0 || !number.is_empty());
+            let shorter = Vec::from_iter(ends.map(|(end, _)| format!("{}…{number}", &stem[..end])));
+            Line::first(&shorter, font, room).or_else(|| Line::fit(wordings, font, room))
+        })
+    }
+
     pub(super) fn width(&self) -> i32 {
         text_width(&self.text, self.font)
     }

@@ -27,15 +27,9 @@ pub(super) fn first(scenario: &Scenario) -> Option<u32> {
 
 pub(super) fn moved(text: &str, from: u32, to: u32, lang: Lang) -> Result<String, String> {
     let mut lines = Lines::new(text);
-    let shift = |number: &str| {
-        Some(
-            (u64::from(number.parse::<u32>().ok()?) + u64::from(to))
-                .checked_sub(from.into())?
-                .to_string(),
-        )
-    };
+    let shift = |number: &str| super::shifted(number, from, to);
     if lines.0.iter().any(quotes_numbers) {
-        return Err(author::quotes_offsets(lang));
+        return Err(author::quotes_numbers(lang));
     }
     // A whole log can't be listed any more.
     lines.0.retain(|line| line.word(0) != "expect" || !line.words().any(|word| word == "log"));
@@ -81,8 +75,8 @@ pub(super) fn moved(text: &str, from: u32, to: u32, lang: Lang) -> Result<String
     Ok(lines.to_string())
 }
 
-/// Whether a caption quotes a file or an output, in which offsets can't be told from other numbers.
-fn quotes_numbers(line: &Line) -> bool {
+/// Whether a caption quotes a file or an output, in which offsets and epochs can't be told from other numbers.
+pub(super) fn quotes_numbers(line: &Line) -> bool {
     let quotes = line.word(line.len().saturating_sub(1).min(2)).split('“').skip(1);
     line.word(0) == "say"
         && quotes
@@ -91,18 +85,8 @@ fn quotes_numbers(line: &Line) -> bool {
 }
 
 fn has_offset(line: &Line, index: usize) -> bool {
-    let earlier = Vec::from_iter(line.words().take(index));
-    let condition = earlier
-        .rsplit(|word| ["and", "or", "if", "in", "when"].contains(word))
-        .next()
-        .unwrap_or_default();
-    match condition {
-        ["consume", .., "from"] => true,
-        [words @ .., "=" | "<" | "<=" | ">" | ">="] => {
-            words.iter().any(|word| WITH_OFFSET.contains(word))
-        }
-        _ => false,
-    }
+    line.is_compared(index, &WITH_OFFSET)
+        || line.word(0) == "consume" && index > 0 && line.word(index - 1) == "from"
 }
 
 /// In a caption about offsets, a number is one unless it names or counts something else.

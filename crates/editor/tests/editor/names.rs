@@ -25,6 +25,7 @@ fn captions_follow_the_names_and_the_first_offset() {
         records: words("W 주문"),
         topic: "cluster-test".into(),
         first_offset: Some(100),
+        epoch: Some(0),
     };
     let edited = rename(&text, &new, En).unwrap();
     assert_eq!(Names::of(&edited).unwrap(), Names { records: words("old W 주문"), ..new });
@@ -67,6 +68,7 @@ fn every_figure_of_the_library_takes_other_names() {
             brokers: numbered("", old.brokers.len()),
             records: numbered("R", old.records.len()),
             topic: "cluster-test".into(),
+            epoch: old.epoch.map(|epoch| epoch + u32::from(!text.contains('“'))),
             ..old
         };
         match rename(&text, &new, En) {
@@ -75,6 +77,24 @@ fn every_figure_of_the_library_takes_other_names() {
         }
     }
     assert!(refused.is_empty(), "{}", refused.join("\n"));
+}
+
+#[test]
+fn statements_and_captions_follow_the_leader_epoch() {
+    let text = library::text("epoch-stamping").unwrap();
+    let edited = rename(&text, &Names { epoch: Some(0), ..Names::of(&text).unwrap() }, En).unwrap();
+    assert!(edited.contains("expect epochs 1 = 0:0 1:2") && edited.contains("m0/0 m1/0 m2/1"));
+    for (lang, caption) in [(En, "the leader in epoch 1. It writes"), (Ko, "에포크 1의 리더가")]
+    {
+        assert!(form(&edited, lang).scenes.iter().any(|it| it.contains(caption)), "{caption}");
+    }
+
+    let text = "scenario s\ncluster kafka=4.4 brokers=2\ntopic t rf=2\npreload t-0 name=a\npreload t-0 name=b epoch=2 records=3\nproduce m\nuntil acked m";
+    let with_epoch = |epoch| rename(text, &Names { epoch, ..Names::of(text).unwrap() }, En);
+    assert!(
+        with_epoch(Some(7)).unwrap().contains("a epoch=5\npreload t-0 name=b epoch=7 records=3")
+    );
+    assert!(with_epoch(Some(1)).unwrap_err().contains("at least 2"));
 }
 
 #[test]

@@ -56,8 +56,8 @@ export class BlockForm {
     const { block, form } = this.shown;
     const lines = editor.text.split("\n");
     const edited = edit(lines, block, form);
-    // The cursor stays in the block, whose form would otherwise close.
-    editor.replaceText(edited.join("\n"), block.line);
+    // The cursor stays in the block, whose form would otherwise close. An edited line can have become two.
+    editor.replaceText(edited.join("\n"), edited.slice(0, block.line).join("\n").split("\n").length);
     editor.flush();
   }
 

@@ -87,9 +87,7 @@ function chosenIn(figure: Partial<FigureElement> & Element): Chosen | undefined 
 const reportChoices = () => parent.postMessage([...main.querySelectorAll(FIGURES)].map(chosenIn), "*");
 
 main.addEventListener("highwater-scene", ({ target }) => {
-  const figure = target as FigureElement;
-  // The figure will be published on the side that the author has selected.
-  figure.textSide = figure.state?.side ?? 0;
+  (target as FigureElement).keepShownRun();
   reportChoices();
 });
 

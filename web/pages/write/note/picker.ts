@@ -4,12 +4,13 @@ import { button, element } from "../../../elements/figure/dom.ts";
 import type { Entry } from "../../search/entry.ts";
 import type { Index } from "../../search/index.ts";
 import type { Lang } from "../../../publish/share/subject.ts";
+import { format } from "../../../publish/share/text.ts";
 import { loadSearchBundle } from "../bundles.ts";
 import { lang, messages } from "./messages.ts";
 
 export interface Library {
   /** The listed figures. */
-  figures: Record<Lang, { name: string; title: string; summary: string }[]>;
+  figures: Record<Lang, { name: string; title: string; summary: string; sides: string[] }[]>;
   texts: Record<string, string>;
 }
 
@@ -23,12 +24,14 @@ function search(find: (index: Index) => Entry[]): Promise<string[] | undefined> 
   return index.then((loaded) => find(loaded).map(({ address }) => address), () => (index = undefined));
 }
 
-function card({ name, title, summary }: Library["figures"][Lang][number], text: string, insert: () => void): HTMLElement {
+function card({ name, title, summary, sides }: Library["figures"][Lang][number], text: string, insert: () => void): HTMLElement {
   // The embed archive has only the first scene of each figure.
   const scene = "highwaterEmbedOnly" in globalThis ? "1" : "card";
   const picture = element("img", { loading: "lazy", src: `${lang}/${name}-${scene}.svg`, alt: "", width: "768", height: "430" });
   const choice = button("", insert, { class: "choice" });
   choice.append(picture, element("b", {}, title), " ", element("code", {}, name), " ", element("span", {}, summary));
+  // The summary describes one side, and the author's paragraph may be about the other.
+  if (sides.length > 0) choice.append(" ", element("span", {}, format(messages.sides, { sides: sides.join(" ↔ ") })));
   const play = button(messages.play, () => {
     const figure = element("highwater-figure", { "data-source": encodeURIComponent(text) });
     root.prepend(figure);

@@ -6,7 +6,10 @@ import type { Block } from "../../../npm/src/blocks.ts";
 import { format } from "../../../publish/share/text.ts";
 import { messages } from "./messages.ts";
 
-const ITEM = /^\s*(?:(?:\d+[.)]|[-*+])\s|[①-⑳])\s*\S/;
+const ITEM = /^\s*(?:\d+[.)]|[-*+])\s+\S/;
+const CIRCLED_STEP = /^[\s│-]*[①-⑳]\s*\S/;
+/** A line that continues a step, or belongs to a box around the steps. */
+const CONTINUATION = /^[\s│┌└]/;
 const BOUNDARY = /^\s*(?:#{1,6}\s|```|~~~)/;
 const SCENE_LINK = /\s*\[[^\]]*\]\(#scene-(\d+)(?:-above)?\)/;
 /** So many other lines can stand between a figure and its list, and between two items. */
@@ -30,16 +33,30 @@ function section(lines: string[], start: number, step: 1 | -1): number[] {
   return found;
 }
 
+/** The items of the first list among these lines. */
+function itemsIn(lines: string[], indices: number[]): number[] {
+  const items: number[] = [];
+  let gap = 0;
+  for (const index of indices) {
+    if (ITEM.test(lines[index]) || CIRCLED_STEP.test(lines[index])) {
+      items.push(index);
+      gap = 0;
+    } else if (!CONTINUATION.test(lines[index])) {
+      gap += 1;
+    }
+    if (gap > (items.length > 0 ? GAPS_MAX.inner : GAPS_MAX.first)) break;
+  }
+  return items;
+}
+
+const withoutBox = (line: string) => line.replace(/^│ ?|\s*│\s*$/g, "");
+
 /** The items of the list before a block, or else of the one after it. */
 export function listOf(lines: string[], block: Block): ListItem[] {
-  const [before, after] = [section(lines, block.line - 2, -1), section(lines, lastLineOf(block), 1)].map((indices) => {
-    const places = indices.flatMap((index, place) => (ITEM.test(lines[index]) ? place : []));
-    const end = places.findIndex((place, nth) => (nth === 0 ? place > GAPS_MAX.first : place - places[nth - 1] - 1 > GAPS_MAX.inner));
-    return places.slice(0, end < 0 ? undefined : end).map((place) => indices[place]);
-  });
+  const [before, after] = [section(lines, block.line - 2, -1), section(lines, lastLineOf(block), 1)].map((indices) => itemsIn(lines, indices));
   return (before.length > 0 ? before.reverse() : after).map((index) => {
     const scene = SCENE_LINK.exec(lines[index])?.[1];
-    return { index, text: lines[index].replace(SCENE_LINK, "").replace(/\[([^\]]*)\]\([^)]*\)/g, "$1").trim(), scene: scene ? Number(scene) : undefined };
+    return { index, text: withoutBox(lines[index]).replace(SCENE_LINK, "").replace(/\[([^\]]*)\]\([^)]*\)/g, "$1").trim(), scene: scene ? Number(scene) : undefined };
   });
 }
 
@@ -49,11 +66,21 @@ export function withScene(lines: string[], index: number, block: Block, scene?: 
   return scene ? `${line} [${format(messages.sceneLink, { scene })}](#scene-${scene}${index > block.line ? "-above" : ""})` : line;
 }
 
-/** The lines with one item attached to a scene. Steps with circled numbers become a Markdown list, so that each can be pressed. */
+/** A line of a box as Markdown. Its top becomes a paragraph, and a sign at the start of a continued step stays a sign. */
+function unboxed(line: string): string {
+  if (line.startsWith("┌")) return `\n${line.replace(/[┌─┐]/g, "").trim()}`;
+  if (line.startsWith("└")) return "";
+  return line.startsWith("│") ? withoutBox(line).replace(/^\s+([-*+])(?= )/, "  \\$1").replace(/^\s+/, "  ") : line;
+}
+
+/** The lines with one item attached to a scene. Steps with circled numbers become a Markdown list without a box, so that each can be pressed. */
 export function withAttachedItem(lines: string[], index: number, block: Block, scene?: number): string[] {
-  const edited = [...lines];
-  edited[index] = withScene(lines, index, block, scene);
-  for (const item of listOf(lines, block)) edited[item.index] = edited[item.index].replace(/^\s*(?=[①-⑳])/, "$&- ");
+  const items = listOf(lines, block).map((item) => item.index);
+  let [first, last] = [items[0], items[items.length - 1]];
+  while (/^[│┌]/.test(lines[first - 1] ?? "")) first -= 1;
+  while (/^[│└]/.test(lines[last + 1] ?? "")) last += 1;
+  const edited = lines.map((line, place) => (first <= place && place <= last ? unboxed(line).replace(/^\s*(?=[①-⑳])/, "$&- ") : line));
+  edited[index] = withScene(edited, index, block, scene);
   return edited;
 }
 
@@ -65,7 +92,8 @@ export function paragraphAt(lines: string[], index: number): number[] {
 
 /** The lines with a link on each broker and record that the paragraph and the list of a block name. */
 export function withNameLinks(lines: string[], block: Block, { brokers, records }: Names): string[] {
-  const anyOf = (names: string[]) => names.map((name) => name.replaceAll(".", "\\.")).join("|") || "(?!)";
+  // The form writes a space in a name as `_`.
+  const anyOf = (names: string[]) => names.map((name) => name.replaceAll(".", "\\.").replaceAll("_", "[_ ]")).join("|") || "(?!)";
   // A number needs its noun, and a single small letter or `A` before a word is usually no name.
   const bare = anyOf(brokers.filter((name) => !/^(\d+|[a-z])$/.test(name)));
   const names = `(?:[Bb]roker|[Ll]eader|[Ff]ollower|브로커|리더|팔로워) (${anyOf(brokers)})|(?<!onsumer |컨슈머 )(?!A [a-z])(?:(${bare})|(${anyOf(records.filter((name) => !/^[a-z]$/.test(name)))}))`;
@@ -75,6 +103,6 @@ export function withNameLinks(lines: string[], block: Block, { brokers, records 
   return lines.map((line, index) => (indices.has(index) ? line.replace(pattern, (phrase, withNoun?: string, alone?: string, record?: string) => {
     const broker = withNoun ?? alone;
     const target = broker ? `broker-${broker}` : record && `record-${record}`;
-    return target ? `[${phrase}](#${target}${index > block.line ? "-above" : ""})` : phrase;
+    return target ? `[${phrase}](#${target.replaceAll(" ", "_")}${index > block.line ? "-above" : ""})` : phrase;
   }) : line));
 }

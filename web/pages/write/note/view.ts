@@ -53,6 +53,8 @@ export class NoteView {
   /** The ids of the images that are in a saved file. */
   private readonly downloaded = new Set<string>();
   private readonly breaks = element("input", { type: "checkbox" });
+  /** Shown until the note begins with a heading or has front matter. */
+  private readonly title = element("input", { placeholder: messages.noteTitle, "aria-label": messages.noteTitle, size: "14" });
   private readonly storageWarning = element("p", { class: "banner", role: "alert" });
   private readonly folderPicker = filePicker((files) => this.page.status.during(this.addImages(files, "folder")), { webkitdirectory: "" });
   private readonly folderButton = button(messages.addFolder, () => this.folderPicker.click());
@@ -70,6 +72,7 @@ export class NoteView {
       "div",
       { class: "toolbar" },
       button(messages.insertFigure, () => pickFigure(library, this.paragraph, (name) => this.insertFigure(name)), { "aria-haspopup": "dialog", "data-testid": "insert-figure" }),
+      this.title,
       button(messages.addImages, () => imagePicker.click()),
       element("label", {}, this.breaks, messages.breaks),
       this.folderButton,
@@ -78,6 +81,7 @@ export class NoteView {
     );
     this.tools = element("div", { class: "note-tools" }, toolbar, imagePicker, this.folderPicker, this.storageWarning);
     this.breaks.addEventListener("change", () => this.update({ breaks: this.breaks.checked }));
+    this.title.addEventListener("change", () => this.addTitle());
     addEventListener("beforeunload", (event) => {
       if (page.drafts.list().flatMap(imageIds).some((id) => this.images.unstored.has(id) && !this.downloaded.has(id))) event.preventDefault();
     });
@@ -96,6 +100,7 @@ export class NoteView {
     this.preview.show({ lang: note.lang, html: note.toHtml(checked.map(previewHtml), true), images: used });
     this.follow(editor.cursorLine);
     this.breaks.checked = this.data.breaks;
+    this.title.hidden = /^\s*(#|---|\+\+\+|$)/.test(editor.text);
     this.folderButton.hidden = missing.length === 0;
     this.saveImagesButton.hidden = this.namedImages(used).length === 0;
     void this.storeImages();
@@ -223,6 +228,13 @@ export class NoteView {
     this.page.imagesChanged();
     const warning = this.hasUnstoredImages ? messages.imagesNotStored : "";
     if (this.storageWarning.textContent !== warning) this.storageWarning.textContent = warning;
+  }
+
+  private addTitle(): void {
+    const { editor } = this.page;
+    if (this.title.value.trim()) editor.replaceText(`# ${this.title.value.trim()}\n\n${editor.text}`);
+    this.title.value = "";
+    editor.flush();
   }
 
   private insertFigure(name: string): void {
