@@ -8,22 +8,21 @@ macro_rules! keys {
         #[derive(Clone, Copy, PartialEq, Eq, Debug)]
         #[expect(clippy::enum_variant_names, reason = "some texts are about keys of the keyboard")]
         pub(crate) enum Key {
-            $(#[doc = concat!("Is given: ", $values)] $name,)*
+            $($name,)*
         }
+
+        /// The compiler looks up every key that is used, and a `match` would make it read all of them each time.
+        const ROWS: &[(&str, &str)] = &[$(($values, concat!($(stringify!($why))?)),)*];
 
         impl Key {
             /// The names of the values that it is given.
             pub(crate) const fn values(self) -> &'static str {
-                match self {
-                    $(Key::$name => $values,)*
-                }
+                ROWS[self as usize].0
             }
 
             /// Whether a why belongs to it.
             pub(crate) const fn has_why(self) -> bool {
-                match self {
-                    $(Key::$name => !concat!($(stringify!($why))?).is_empty(),)*
-                }
+                !ROWS[self as usize].1.is_empty()
             }
         }
     };
