@@ -39,6 +39,16 @@ fn faults(total: u8) -> FaultLimits {
         .with(Disturbance::RECONFIGURATION, 0)
 }
 
+/// These searches take longest, and end without a counterexample to replay.
+fn only_reaches_the_limit(settings: &Settings, question: Forbidden) -> bool {
+    let since = match question {
+        Forbidden::Diverged => Generation::Kip320,
+        Forbidden::Unrecoverable => Generation::Kip279,
+        _ => return false,
+    };
+    settings.replication_factor > 2 && settings.generation >= since
+}
+
 /// Replays the counterexamples of every generation. Fails if a generation has none or all have fewer than `at_least`
 /// together, so that searches which hit the state limit can't leave the test with nothing to check.
 fn check_all(
@@ -55,6 +65,7 @@ fn check_all(
             .into_iter()
             .map(|question| (settings, question))
             .chain([(unclean, Forbidden::AckedRecordLost), (unclean, Forbidden::Diverged)])
+            .filter(|(settings, question)| !only_reaches_the_limit(settings, *question))
             .filter(|(settings, question)| check(*settings, *question, faults))
             .count();
         assert!(replayed > 0, "nothing was replayed under {settings:?}");

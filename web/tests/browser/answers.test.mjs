@@ -346,22 +346,13 @@ async function* everyAnswer(page) {
   }
 }
 
-for (const [width, langs] of [[360, ["ko", "en"]], [1280, ["en"]]]) {
-  for (const lang of langs) {
-    test(`at ${width} px, ${lang}, axe finds nothing in any answer, and none makes the page scroll sideways`, async (t) => {
-      const { page } = await open(t, { lang, width, height: 800, hash: `${LOSS}&at=34` });
-      for await (const kind of everyAnswer(page)) {
-        await assertAccessible(page, `${kind} at ${width} px, ${lang}`, "[data-testid=figure]");
-        await reader.assertNotSideways(page, `${kind} at ${width} px, ${lang}`);
-      }
-    });
-  }
+for (const [width, lang] of [[320, "ko"], [320, "en"], [1280, "en"]]) {
+  test(`at ${width} px, ${lang}, axe finds nothing in any answer, and none makes the page scroll sideways`, async (t) => {
+    const { page } = await open(t, { lang, width, height: 800, hash: `${LOSS}&at=34` });
+    for await (const kind of everyAnswer(page)) {
+      // The languages have the same markup, so axe takes one of them at each width.
+      if (lang === "ko" || width > 320) await assertAccessible(page, `${kind} at ${width} px, ${lang}`, "[data-testid=figure]");
+      await reader.assertNotSideways(page, `${kind} at ${width} px, ${lang}`);
+    }
+  });
 }
-
-test("at 320 px no answer makes the page scroll sideways", async (t) => {
-  for (const lang of ["ko", "en"]) {
-    const { page, close } = await open(t, { lang, width: 320, height: 640, hash: `${LOSS}&at=34` });
-    for await (const kind of everyAnswer(page)) await reader.assertNotSideways(page, `${kind}, ${lang}`);
-    await close();
-  }
-});

@@ -5,6 +5,7 @@ import { readdirSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
 
+import { inTurn } from "../support/found.mjs";
 import { DIST, useBrowser } from "./browser.mjs";
 import { labelMeasure } from "./labels.mjs";
 
@@ -12,7 +13,7 @@ const { open } = useBrowser();
 const SLUGS = readdirSync(join(DIST, "en")).filter((name) => name.endsWith("-1.svg")).map((name) => name.slice(0, -"-1.svg".length));
 
 /** The figure's height for each of these widths. */
-const HEIGHTS = { 320: 560, 350: 560, 520: 430, 768: 430 };
+const HEIGHTS = { 320: 560, 374: 560, 520: 430, 1350: 430 };
 /** The labels are measured on screens of these widths, in a page with the browser's default margins. */
 const SCREENS = [390, 1366];
 const withinMargins = (screen) => screen - 2 * 8;
@@ -63,15 +64,15 @@ for (const [turn, lang] of ["ko", "en"].entries()) {
     const { page } = await open(t, { prepare, path: "", started: false, width: 1366, height: 700 });
     await page.unroute("**/");
     const common = { slugs: SLUGS, labelWidths: SCREENS.map(withinMargins), measureLabels: await labelMeasure(page) };
-    // Text overflows first at the least width of each height, so the languages take turns at the other widths.
-    const frameWidths = [320, 520, [350, 768][turn]];
+    // Text overflows first at the least width of each height.
+    const frameWidths = [320, 520];
     const asWritten = await page.evaluate(measureScenes, { ...common, settings: "", frameWidths });
     // With five replicas, the languages take turns. The native tests of figures check both with estimated widths.
-    const slugs = SLUGS.filter((_, index) => index % 2 === turn);
+    const slugs = inTurn(turn, 2, SLUGS);
     const withFiveReplicas = await page.evaluate(measureScenes, { ...common, slugs, settings: "rf=5", frameWidths: [] });
 
     await t.test(`every scene of every scenario has the same height, and all of its text is seen: ${lang}`, () => {
-      for (const width of frameWidths) {
+      for (const width of Object.keys(HEIGHTS).map(Number)) {
         const scenes = asWritten.filter((scene) => scene.width === width);
         assert.ok(scenes.length > 250, `${scenes.length} scenes`);
         assert.deepEqual(scenes.filter(({ height, pictureHeight, overflows }) => height !== HEIGHTS[width] || overflows || pictureHeight <= height / 2), []);

@@ -26,7 +26,7 @@ for (const id of ["vitepress", "reveal"]) {
     writeSite(generator, recipe, folder);
     for (const command of recipe.commands) {
       const assets = /^npx highwater assets (.+)/.exec(command)?.[1];
-      if (assets) cpSync(DIST, join(folder, assets), { recursive: true });
+      if (assets) cpSync(DIST, join(folder, assets), { recursive: true, filter: (path) => !/\.(br|gz)$/.test(path) });
       else run(command, folder);
     }
     const [browser, server] = await Promise.all([launch(), serve(join(folder, generator.output), { prefix: "/notes/" })]);

@@ -17,13 +17,15 @@ function measure(picture) {
   const contains = (a, b) => a.left <= b.left && b.right <= a.right && a.top <= b.top && b.bottom <= a.bottom;
   const defects = [];
   const signs = picture.querySelectorAll(".d-tile, .d-leader");
-  const withBox = (node) => ({ node, box: node.getBoundingClientRect() });
+  // The loops below read a plain object much faster than a `DOMRect`.
+  const withBox = (node) => ({ node, box: node.getBoundingClientRect().toJSON() });
   const boxes = [...signs].map(withBox);
   const allCards = [...picture.querySelectorAll(".d-card, .d-peer")].map(withBox);
   const whole = withBox(picture);
-  const linePoints = [...picture.querySelectorAll(".trail, .track-line, .d-watermark")].flatMap((line) => (
-    Array.from({ length: line.getTotalLength() / 3 }, (_, index) => DOMPoint.fromPoint(line.getPointAtLength(index * 3)).matrixTransform(line.getScreenCTM()))
-  ));
+  const linePoints = [...picture.querySelectorAll(".trail, .track-line, .d-watermark")].flatMap((line) => {
+    const matrix = line.getScreenCTM();
+    return Array.from({ length: line.getTotalLength() / 3 }, (_, index) => line.getPointAtLength(index * 3).matrixTransform(matrix)).map(({ x, y }) => ({ x, y }));
+  });
   const texts = picture.querySelectorAll("text");
   for (const node of texts) {
     const box = inkOf(node);
@@ -32,7 +34,7 @@ function measure(picture) {
     const isOwn = (other) => record?.contains(other.node) || (other.node === node.previousElementSibling && contains(other.box, box));
     const covered = boxes.find((other) => overlap(box, other.box) && !isOwn(other));
     if (covered) defects.push(`${node.textContent} overlaps ${covered.node.textContent || covered.node.classList}`);
-    if (linePoints.some(({ x, y }) => overlap(box, { left: x, right: x, top: y, bottom: y }))) defects.push(`a line crosses ${node.textContent}`);
+    if (linePoints.some(({ x, y }) => box.left < x && x < box.right && box.top < y && y < box.bottom)) defects.push(`a line crosses ${node.textContent}`);
     // Panels are below the cards. Each has several boxes, and its title stands beside them.
     const diagram = node.closest(".diagram");
     const cards = allCards.filter((card) => diagram.contains(card.node));

@@ -52,10 +52,10 @@ for (const [width, height, langs] of [[390, 844, ["en", "ko"]], [768, 1024, ["en
       for (const [name, controls] of [["the default cluster", {}], ["six brokers", { brokers: 6, partitions: 6, consumers: 3 }]]) {
         await reader.shape(page, controls);
         await page.locator("[data-testid=failure-table][aria-busy=false]").waitFor();
-        for (const colorScheme of ["light", "dark"]) {
-          await page.emulateMedia({ colorScheme });
-          await assertFits(page, `${name}, ${colorScheme}`, isPhone ? 40 : 0);
-        }
+        // The two themes have the same layout, so they take turns.
+        const colorScheme = (lang === "en") === (controls.brokers === undefined) ? "light" : "dark";
+        await page.emulateMedia({ colorScheme });
+        await assertFits(page, `${name}, ${colorScheme}`, isPhone ? 40 : 0);
       }
       await page.getByTestId("power-0").click();
       await reader.toSecond(page, 20);

@@ -5,6 +5,7 @@ import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { test } from "node:test";
 
+import { inTurn } from "../support/found.mjs";
 import { DETAILED, STARTED, useBrowser } from "./browser.mjs";
 import * as reader from "./reader.mjs";
 
@@ -88,7 +89,7 @@ const ROOMS = [
   [1280, 2, "en", "Roboto"],
 ];
 
-for (const [width, share, lang, font] of ROOMS) {
+for (const [turn, [width, share, lang, font]] of ROOMS.entries()) {
   test(`at ${width} px with letters of ${share * 100} % in ${lang} and ${font} nothing is cut`, async (t) => {
     const prepare = async (page) => {
       await enlarge(page, share);
@@ -96,7 +97,8 @@ for (const [width, share, lang, font] of ROOMS) {
     };
     const { page } = await open(t, { width, height: 800, path: "icon.svg", started: false, prepare });
     const blank = page.url();
-    for (const hash of RUNS) {
+    // The runs take turns, and each meets both languages and both fonts.
+    for (const hash of inTurn(turn, 2, RUNS)) {
       await page.goto(blank);
       await page.goto(new URL(`workbench.html?view=detailed&lang=${lang}#${hash}`, blank).href);
       await page.waitForSelector(STARTED);

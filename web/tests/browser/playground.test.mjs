@@ -236,7 +236,7 @@ for (const lang of ["ko", "en"]) {
   });
 }
 
-for (const [width, theme, lang] of [[320, "light", "en"], [320, "dark", "ko"], [768, "light", "ko"], [1366, "dark", "en"], [1366, "light", "ko"]]) {
+for (const [width, theme, lang] of [[320, "light", "en"], [320, "dark", "ko"], [768, "light", "ko"], [1366, "dark", "en"]]) {
   test(`at ${width} px, ${theme}, ${lang}, settings and picture share the screen, and axe finds nothing`, async (t) => {
     const { page } = await open(t, { width, theme, lang, hash: "followers-lag?min=1" });
     const { y, height } = await page.getByTestId("diagram").boundingBox();

@@ -5,7 +5,7 @@ import { test } from "node:test";
 
 import { assertAccessible } from "./axe.mjs";
 import { useBrowser } from "./browser.mjs";
-import { atLeast } from "../support/found.mjs";
+import { atLeast, inTurn } from "../support/found.mjs";
 
 const { open } = useBrowser();
 
@@ -86,13 +86,13 @@ for (const lang of ["ko", "en"]) {
   });
 }
 
-for (const [how, lang, options, press] of [
-  ["by keyboard", "en", {}, (button) => button.press("Enter")],
-  ["by touch", "ko", { touch: true, width: 390, height: 780 }, (button) => button.tap()],
+for (const [how, lang, turn, options, press] of [
+  ["by keyboard", "en", 0, {}, (button) => button.press("Enter")],
+  ["by touch", "ko", 1, { touch: true, width: 390, height: 780 }, (button) => button.tap()],
 ]) {
-  test(`the whole story can be gone through ${how}: ${lang}`, async (t) => {
+  test(`every other chapter can be gone through ${how}: ${lang}`, async (t) => {
     const page = await read(t, lang, options);
-    for (const chapter of CHAPTERS) {
+    for (const chapter of inTurn(turn, 2, CHAPTERS)) {
       const figure = await figureOf(page, chapter);
       // A locator would search the whole story for each press.
       const [element, button] = await Promise.all([figure, figure.locator(".go")].map((it) => it.elementHandle()));

@@ -30,11 +30,9 @@ pub(crate) fn at(timeline: &Timeline, position: usize) -> Moment<'_> {
     Moment { timeline, position, lang: Lang::En }
 }
 
-/// Calls for every scenario of the library in two generations: one of the older three and one of the newer three, in turn.
+/// Calls for every scenario of the library. The generations take turns.
 pub(crate) fn everywhere(look: impl Fn(&str, &Timeline) + Sync) {
-    let runs = library::slugs()
-        .enumerate()
-        .flat_map(|(index, slug)| [0, 3].map(|half| (slug, Generation::ALL[half + index % 3])));
+    let runs = library::slugs().zip(Generation::ALL.into_iter().cycle());
     sample(runs).into_par_iter().for_each(|(slug, generation)| {
         look(&format!("{slug}, {generation}"), &run(slug, generation));
     });

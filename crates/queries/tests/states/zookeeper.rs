@@ -9,6 +9,7 @@ use highwater_protocol::Generation;
 use highwater_queries::inspect;
 use highwater_scenario::library;
 use highwater_scenario::retold::as_scenario;
+use highwater_test_support::{in_turn, sample};
 
 use super::support::{positions, run, written};
 
@@ -48,8 +49,9 @@ wait 10s
 #[test]
 fn no_word_of_kraft_is_said_in_a_release_with_zookeeper() {
     let (mut found, mut seen) = (BTreeSet::new(), HashSet::new());
-    for generation in Generation::ALL.into_iter().filter(|found| found.uses_zookeeper()) {
-        let library = highwater_test_support::sample(library::slugs())
+    let generations = Generation::ALL.into_iter().filter(|found| found.uses_zookeeper());
+    for (turn, generation) in generations.enumerate() {
+        let library = sample(in_turn(turn, 2, library::slugs()))
             .into_iter()
             .map(|slug| run(slug, generation));
         let quick = QUICK.replace("GENERATION", generation.name());

@@ -253,7 +253,9 @@ impl Picture<'_> {
                     && state.log(leader, id)?.high_watermark().0 == offset
             }
             Watermark::Committed(end) => {
-                known.replicas.iter().filter_map(|broker| state.log(*broker, id)).any(|log| {
+                // A reassignment can leave the replicas that it removes in the ELR.
+                let brokers = known.replicas.iter().chain(known.elr.iter());
+                brokers.filter_map(|broker| state.log(*broker, id)).any(|log| {
                     (log.high_watermark().max(log.start()).0..end).all(|offset| {
                         log.entry(Offset(offset))
                             .is_some_and(|entry| self.evidence.committed.contains(&entry.record))

@@ -22,9 +22,8 @@ test("a name that the user did not give replaces only a file that Highwater wrot
     [["html", "own/index.md"], "own/index.html"],
     [["render", "own/index.md", "--out-dir", "own"], "own/index-2.svg"],
     [["assets", "own/assets"], "own/assets/index.html"],
-    [["assets", "own/assets"], "own/assets/site.css"],
   ]) {
-    const mine = { svg: '<svg xmlns="http://www.w3.org/2000/svg"/>', css: "p { color: red }", html: "<!doctype html><title>My page on Highwater</title>" }[output.split(".")[1]];
+    const mine = { svg: '<svg xmlns="http://www.w3.org/2000/svg"/>', html: "<!doctype html><title>My page on Highwater</title>" }[output.split(".")[1]];
     write(output, mine);
     const { status, stdout, stderr } = command(...args);
     assert.deepEqual([status, stdout, read(output)], [3, "", mine]);
@@ -32,6 +31,8 @@ test("a name that the user did not give replaces only a file that Highwater wrot
     assert.equal(existsSync(path("own/index-1.svg")), args[0] === "assets", "a refusal writes none of the files");
     assert.deepEqual([command(...args, "--force").status, read(output) === mine, command(...args).status], [0, false, 0]);
   }
+  write("own/assets/site.css", "p { color: red }");
+  assert.deepEqual([command("assets", "own/assets").status, read("own/assets/site.css")], [3, "p { color: red }"]);
 });
 
 test("a file that the user names is replaced through its link, and keeps its permissions", () => {
