@@ -5,7 +5,7 @@ use std::rc::Rc;
 use highwater_figure::{Division, Figure, Take};
 use highwater_messages::{Lang, author};
 use highwater_scenario::model::{Scenario, Statement};
-use highwater_scenario::moment_edit::{EditKind, MomentEdit, MomentId};
+use highwater_scenario::moment_edit::{EditKind, MomentEdit};
 use highwater_scenario::parse::is_control;
 use highwater_scenario::settings::{Kind, Setting};
 use highwater_scenario::sweep::RF_MAX;
@@ -92,8 +92,11 @@ pub fn edit_figure(text: &str, edit: &FigureEdit) -> Option<String> {
         FigureEdit::Hide { scene: 0, .. } => return None,
         FigureEdit::Hide { side, scene } => with_scene(text, *side, *scene, None)?,
         FigureEdit::Add { side, time } => {
-            let [hide, add] = [EditKind::Caption, EditKind::Add]
-                .map(|kind| MomentEdit::new(MomentId { time: *time, nth: 1 }, kind, None));
+            let mut figure = open(text)?;
+            figure.choose(*side);
+            let id = figure.take()?.new_moment_id(*time);
+            let [hide, add] =
+                [EditKind::Caption, EditKind::Add].map(|kind| MomentEdit::new(id, kind, None));
             let (hide, add) = (on_side(text, *side, hide)?, on_side(text, *side, add)?);
             with_moment_line(&with_moment_line(text, &hide, None), &add, Some(&add.to_string()))
         }

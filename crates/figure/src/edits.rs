@@ -54,7 +54,8 @@ impl Take {
                     });
                     let index = earlier.count();
                     let text = if edit.kind == EditKind::Add {
-                        headline_at(run, position)
+                        let shown = scenes[..index].last().map_or(0, |(end, _)| *end);
+                        headline_at(run, shown, position)
                             .map_or(ShotText::Step, |event| ShotText::Event(event.id))
                     } else {
                         self.edits.unmatched.push(edit.statement.line);
@@ -79,26 +80,33 @@ impl Take {
         *self.edits.ids.get(scene)?
     }
 
+    fn moment_ids(&self) -> impl Iterator<Item = MomentId> {
+        self.edits.ids.iter().map_while(|id| *id)
+    }
+
+    /// What a `moment` statement calls a new scene, which follows the others of its time.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn new_moment_id(&self, time: Millis) -> MomentId {
+        let last = self.moment_ids().filter(|id| id.time == time).map(|id| id.nth).max();
+        MomentId { time, nth: last.unwrap_or(0) + 1 }
+    }
+
     /// The events that `moment … add` can give a scene, each as the scene that follows it, its time and its sentence.
     #[doc(hidden)]
     #[must_use]
     pub fn events_without_scene(&self, lang: Lang) -> Vec<(usize, Millis, String)> {
         let run = self.timeline();
-        let ends =
-            Vec::from_iter((0..self.scenes().len()).map_while(|scene| self.moment_id(scene)));
+        let count = self.moment_ids().count();
         let is_last_of_time = |position: &usize| {
             *position == run.len() || run.time_at(*position) < run.time_at(position + 1)
         };
         let mut events =
             Vec::from_iter((1..=run.len()).filter(is_last_of_time).filter_map(|position| {
-                let time = run.time_at(position);
-                let event = headline_at(run, position)
-                    .filter(|_| ends.iter().all(|end| end.time != time))?;
-                Some((
-                    self.scenes()[..ends.len()].partition_point(|scene| scene.position <= position),
-                    time,
-                    event,
-                ))
+                let scenes = &self.scenes()[..count];
+                let next = scenes.partition_point(|scene| scene.position <= position);
+                let shown = scenes[..next].last().map_or(0, |scene| scene.position);
+                Some((next, run.time_at(position), headline_at(run, shown, position)?))
             }));
         let mut offered = Vec::new();
         for between in events.chunk_by_mut(|first, second| first.0 == second.0) {
@@ -144,9 +152,10 @@ pub(crate) fn with_captions_of(run: &Timeline, mut scenes: Scenes) -> Scenes {
     scenes
 }
 
-/// The most important event of the millisecond that ends at a position.
-fn headline_at(run: &Timeline, position: usize) -> Option<&Event> {
-    let first = run.time_at(position).checked_sub(1).map_or(0, |time| run.position_at(time)) + 1;
+/// The most important event at the time of a position, of those after the position `shown`.
+fn headline_at(run: &Timeline, shown: usize, position: usize) -> Option<&Event> {
+    let earlier = run.time_at(position).checked_sub(1).map_or(0, |time| run.position_at(time));
+    let first = earlier.max(shown) + 1;
     tell::headline(&Vec::from_iter((first..=position).flat_map(|at| run.events_at(at))))
 }
 

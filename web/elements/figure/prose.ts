@@ -88,7 +88,7 @@ function pin(figure: FigureElement, items: HTMLElement[]): void {
   host.dataset.highwaterPinned = isAbove ? "top" : "bottom";
   host.style.setProperty("--highwater-offset", `${offset}px`);
   host.style.setProperty("--highwater-hidden", `${isAbove && last.bottom > 0 && first.top < box.bottom ? box.height - visible : 0}px`);
-  for (const { style } of items) style.scrollMarginBlock = isAbove ? `${visible + 8}px 0` : `0 ${visible + 8}px`;
+  for (const { style } of items) style.scrollMarginBlock = isAbove ? `${visible + 8}px 0` : `0 ${visible + LIST_ROOM_PX}px`;
 }
 
 function connectionAt(target: EventTarget | null): Connection | undefined {
@@ -109,6 +109,9 @@ function press(event: MouseEvent): void {
   else if (kind === "set") figure.setControl(...value.split("=") as [string, string]);
   // Safari does not focus a link that is clicked.
   else item.focus();
+  // An item's scroll margin leaves room for the figure.
+  if (isStep(connection)) item.scrollIntoView({ block: "nearest" });
+  pinFigures();
   const { top, bottom } = figure.getBoundingClientRect();
   if (!isStep(connection) || bottom < LIST_ROOM_PX || top > innerHeight - LIST_ROOM_PX) figure.scrollIntoView({ block: "nearest" });
 }

@@ -129,7 +129,7 @@ export class FigureForm {
     this.offsetField.hidden = firstOffset === undefined;
     this.epoch.value = String(epoch ?? "");
     this.epochField.hidden = epoch === undefined;
-    this.offsetHint.textContent = firstOffset ? format(messages.offsetHint, { last: firstOffset - 1, next: firstOffset }) : "";
+    this.offsetHint.textContent = firstOffset ? format(messages.offsetHint, { last: firstOffset - 1, next: firstOffset, later: firstOffset + 1 }) : "";
   }
 
   private rename(changed: HTMLInputElement): void {

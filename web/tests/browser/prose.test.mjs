@@ -36,8 +36,8 @@ test("a pasted post gets a suggested figure, its names and its steps, and plays 
   await page.getByText("Connect to the text").click();
   for (const [index, item] of LIST.entries()) await page.getByLabel(item).selectOption(String(index + 2));
   await page.getByRole("button", { name: "Link the names" }).click();
-  await page.getByRole("button", { name: "Say this below" }).click();
-  await page.frameLocator("iframe").locator("blockquote", { hasText: "up to offset 99, Kafka's LEO and HW are 100" }).waitFor();
+  await page.getByRole("button", { name: "Say this above" }).click();
+  await page.frameLocator("iframe").locator("blockquote", { hasText: "up to offset 99 the figure shows 100" }).waitFor();
   await assertAccessible(page, "the form of a figure");
   await page.frameLocator("iframe").getByRole("link", { name: "(scene 4)" }).click();
   await page.frameLocator("iframe").locator(".dots[aria-label^='Scene 4']").waitFor();
@@ -68,6 +68,9 @@ test("a list drives a library figure without the module, from above and below, a
       const { top, bottom } = picture.getBoundingClientRect();
       return top >= 0 && bottom <= innerHeight + 1;
     });
+    await post.locator("li").first().evaluate((item) => scrollBy(0, item.getBoundingClientRect().top - innerHeight + 260));
+    await post.locator("li").first().evaluate((item) => item.click());
+    assert.equal(await isInView(), true, "a press on a step in the lower half of the screen");
     await post.locator("li").nth(1).evaluate((item) => item.scrollIntoView());
     assert.equal(await isInView(), true);
     for (const end of [0, 99_999]) {
@@ -144,7 +147,11 @@ test("steps in a drawn box become a list, a name with a space is linked, and a p
   const { page } = await open(t, { hash: "" });
   await page.getByTestId("start-post").click();
   const boxes = "┌─ Round 1 ──┐\n│ ① The leader has my record. │\n│      + its HW │\n│ ② A fetch. │\n└──┘\n   ↑ One remark,\n     in two lines.\n┌─ Round 2 ──┐\n│ ③ The HW moves. │\n└──┘";
-  await write(page, `A post.\n\n${boxes}\n\n\`\`\`hw\nscenario hw-timeline-100\n\`\`\``);
+  await write(page, `A post.\n\n${boxes}`);
+  await page.keyboard.press("ArrowUp");
+  await page.getByTestId("insert-figure").click();
+  await page.locator(".choice", { hasText: "hw-timeline-100" }).click();
+  assert.match(await written(page), /┘\n\n```hw/);
   await page.getByLabel("Records 2").fill("my record");
   await page.keyboard.press("Tab");
   await page.getByText("Connect to the text").click();
@@ -175,4 +182,15 @@ test("a step returns to the settings whose scenes it counts", async (t) => {
   await post.getByRole("link", { name: "Step" }).click();
   await post.locator("li[aria-current]").waitFor();
   assert.equal(await post.locator("[data-run=now]").count(), 0);
+});
+
+test("a line between two steps stays outside them", async (t) => {
+  const { page } = await open(t, { hash: "" });
+  await page.getByTestId("start-post").click();
+  await write(page, "1. A step that\nis wrapped.\n2. The leader writes.\n[Second round]\n3. The follower fetches.\n\n```hw\nscenario hw-timeline-100\n```");
+  await page.getByText("Connect to the text").click();
+  await page.locator(".items select").last().selectOption("3");
+  const preview = page.frameLocator("iframe");
+  await preview.locator("main > p", { hasText: "[Second round]" }).waitFor();
+  assert.deepEqual(await preview.locator("li").allInnerTexts(), ["A step that\nis wrapped.", "The leader writes.", "The follower fetches. (scene 3)"]);
 });

@@ -1,11 +1,13 @@
 //! The form gives a library figure the names, offsets and scenes of a note.
 
 use expect_test::expect;
+use highwater_diagram::sketch::PictureSize;
 use highwater_editor::{
     Document, FigureEdit, Form, Names, edit_figure, rename, without_skipped_questions,
 };
+use highwater_figure::Figure;
 use highwater_messages::Lang::{self, En, Ko};
-use highwater_scenario::library;
+use highwater_scenario::{Settings, library};
 use highwater_test_support::sample;
 
 fn form(text: &str, lang: Lang) -> Form {
@@ -33,13 +35,13 @@ fn captions_follow_the_names_and_the_first_offset() {
         A producer is about to write 주문 with acks=all. Broker 서울 is the leader, and broker A is the follower.
         Both replicas have 주문, and there is no ack yet. The leader will know only when the follower fetches again.
         주문 is acknowledged, and the leader's HW is 101. The HW marks the end of what is committed; the follower still thinks it is 100.
-        Broker A has restarted and truncated 주문, which was above its HW. There was no controller just then to remove it from the ISR.
+        Broker A has restarted and truncated 주문, which was above its HW. The controller missed the restart, so it is still in the ISR.
         Broker 서울, the leader, crashes. Broker A has not fetched 주문 again.
         The acknowledged 주문 is lost: broker A, which had truncated it, was elected. Since 0.11 a follower compares logs with its leader before it truncates.
         프로듀서가 acks=all로 주문을 쓰려고 합니다. 리더는 브로커 서울, 팔로워는 브로커 A입니다.
         주문이 두 레플리카에 모두 있는데 ack는 아직입니다. 리더는 팔로워의 다음 fetch가 와야 이 사실을 압니다.
         ack가 나갔고, 리더의 HW는 101입니다. HW는 그 앞까지 커밋됐다는 표시인데, 팔로워는 아직 100입니다.
-        재시작한 브로커 A가 HW 100 뒤의 주문을 잘랐습니다. 마침 컨트롤러가 없어 ISR에서 빠지지도 않았습니다.
+        재시작한 브로커 A가 HW 100 뒤의 주문을 잘랐습니다. 컨트롤러가 이 재시작을 놓쳐서 ISR에도 그대로 남았습니다.
         리더인 브로커 서울이 비정상 종료했습니다. 브로커 A는 주문을 다시 받지 못했습니다.
         ack까지 받은 주문이 유실됐습니다. 주문을 자른 브로커 A가 리더로 뽑혔습니다. 0.11부터는 리더와 맞춰 본 뒤에 자릅니다."#]]
         .assert_eq(&[form(&edited, En).scenes, form(&edited, Ko).scenes].concat().join("\n"));
@@ -129,6 +131,33 @@ fn an_event_gets_a_scene_on_which_the_figure_can_open() {
     let after = form(&edited, En);
     assert_eq!((before.opening, after.opening, &*after.scenes[4]), (0, 4, "Mine"));
     assert_eq!(Document::new(&edited).check(En).diagnostics, []);
+}
+
+#[test]
+fn a_crash_at_the_time_of_a_scene_gets_its_own() {
+    let text = without_skipped_questions(&library::text("kip101-loss").unwrap(), En);
+    let before = form(&text, En);
+    let crash = before.events.iter().find(|event| event.scene == 3).unwrap();
+    assert!(crash.label.contains("Broker 0") && crash.label.contains("crash"), "{}", crash.label);
+    let added = edit_figure(&text, &FigureEdit::Add { side: 0, time: crash.time }).unwrap();
+    let mut after = form(&added, En);
+    assert!(after.events.iter().all(|event| event.label != crash.label));
+    assert!(crash.label.ends_with(&after.scenes.remove(3)), "{added}");
+    assert_eq!(after.scenes, before.scenes);
+    assert_eq!(Document::new(&added).check(En).diagnostics, []);
+}
+
+#[test]
+fn a_scene_at_the_response_to_an_epoch_request_shows_that_response() {
+    let text = library::text("kip101-loss").unwrap();
+    let events = Form::of(&text, Some(1), true, En).unwrap().events;
+    let response = events.iter().find(|event| event.label.contains("epoch 5 ends")).unwrap();
+    let added = edit_figure(&text, &FigureEdit::Add { side: 1, time: response.time }).unwrap();
+    let mut figure = Figure::parse(&added, Settings::NONE).unwrap();
+    figure.choose(1);
+    let end = (response.scene, figure.beat_count(response.scene));
+    let svg = figure.picture(end, PictureSize { width: 768, height: 262 }, false, En);
+    assert!(svg.contains("2 (in flight)") && !svg.contains("no response yet"), "{svg}");
 }
 
 #[test]

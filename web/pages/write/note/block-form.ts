@@ -28,7 +28,7 @@ export class BlockForm {
     const linkNames = button(messages.linkNames, () => this.editLines((lines, block, { names }) => withNameLinks(lines, block, names)));
     this.root.append(element("details", { class: "prose" }, element("summary", {}, messages.prose), this.hint, this.items, linkNames));
     const { offsetHint } = this.form;
-    offsetHint.after(button(messages.addHint, () => this.editLines((lines, block) => [...lines.slice(0, lastLineOf(block)), "", `> ${offsetHint.textContent}`, "", ...lines.slice(lastLineOf(block))])));
+    offsetHint.after(button(messages.addHint, () => this.editLines((lines, { line }) => lines.map((text, index) => (index === line - 1 ? `> ${offsetHint.textContent}\n\n${text}` : text)))));
     this.root.hidden = true;
   }
 

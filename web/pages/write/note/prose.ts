@@ -80,6 +80,10 @@ export function withAttachedItem(lines: string[], index: number, block: Block, s
   while (/^[│┌]/.test(lines[first - 1] ?? "")) first -= 1;
   while (/^[│└]/.test(lines[last + 1] ?? "")) last += 1;
   const edited = lines.map((line, place) => (first <= place && place <= last ? unboxed(line).replace(/^\s*(?=[①-⑳])/, "$&- ") : line));
+  // Markdown would join an unindented line to the item before it, even after the end of that item's sentence.
+  for (const next of items.map((item) => item + 1).filter((next) => !items.includes(next))) {
+    if (/^[^\s│┌└`~]/.test(lines[next] ?? "") && /[.!?)]\s*$/.test(lines[next - 1].replace(SCENE_LINK, ""))) edited[next] = `\n${lines[next]}${items.includes(next + 1) ? "\n" : ""}`;
+  }
   edited[index] = withScene(edited, index, block, scene);
   return edited;
 }

@@ -13,7 +13,7 @@ use highwater_protocol::fetch::FetchReply;
 use highwater_protocol::follower::{CutRule, FollowPhase};
 use highwater_protocol::log::Entry;
 use highwater_protocol::replica::Replica;
-use highwater_protocol::{BrokerId, Offset};
+use highwater_protocol::{BrokerId, LeaderEpoch, Offset};
 
 use super::Past;
 use crate::build::record_name;
@@ -109,19 +109,13 @@ impl Follower<'_> {
     /// How the follower has found the end of the log that it shares with its leader, or is finding it.
     fn truncation(&self) -> Option<Exchange> {
         if let FollowPhase::Truncating { asked } = self.replica.following()?.phase {
-            let response = unanswered(self.cluster, self.node(), self.leader);
-            return Some(exchange(self.node(), self.leader, Request::EpochEnd(asked.0), response));
+            return Some(self.open_epoch_request(asked));
         }
         let (mut truncated_from, mut checked_by) = (None, None);
         for fact in self.facts() {
             let (server, request, response) = match *fact {
                 Fact::EpochAnswered { leader, asked, answer, .. } => {
-                    // Before KIP-279, the response has only the offset.
-                    let has_epoch = self.cluster.kafka().names_epoch_of_end_offset();
-                    let end = answer
-                        .map(|end| if has_epoch { end } else { EpochEnd { epoch: asked, ..end } });
-                    let response = end.map_or(Response::UnknownEpoch, epoch_end);
-                    (leader, Request::EpochEnd(asked.0), response)
+                    (leader, Request::EpochEnd(asked.0), self.epoch_response(asked, answer))
                 }
                 Fact::DivergenceReported { leader, at, .. } => {
                     let offset = truncated_from.unwrap_or(self.replica.log.end());
@@ -146,6 +140,32 @@ impl Follower<'_> {
             return Some(exchange(self.node(), server, request, response));
         }
         None
+    }
+
+    fn epoch_response(&self, asked: LeaderEpoch, end: Option<EpochEnd>) -> Response {
+        // Before KIP-279, the response has only the offset.
+        let has_epoch = self.cluster.kafka().names_epoch_of_end_offset();
+        let end = end.map(|end| if has_epoch { end } else { EpochEnd { epoch: asked, ..end } });
+        end.map_or(Response::UnknownEpoch, epoch_end)
+    }
+
+    /// The request for the end of an epoch that the follower waits for.
+    fn open_epoch_request(&self, asked: LeaderEpoch) -> Exchange {
+        let (client, server) = (self.node(), Node::Broker(self.leader));
+        let sent = self.cluster.in_flight().filter(|(_, it)| (it.from, it.to) == (server, client));
+        let mut answers = sent.flat_map(|(_, sent)| match &sent.message {
+            Message::EpochEndsAnswer(answers) => answers.clone(),
+            Message::FencedEpochEndsAnswer(answers) => answers.iter().map(|it| it.0).collect(),
+            _ => Vec::new(),
+        });
+        let answer = answers.find(|(it, _)| (it.partition, it.asked) == (self.partition, asked));
+        let response = match (unanswered(self.cluster, client, self.leader), answer) {
+            (Response::Pending, Some((_, Ok(end)))) => self.epoch_response(asked, end),
+            (Response::Pending, Some((_, Err(error)))) => Response::Error(error.name()),
+            (other, _) => other,
+        };
+        let (request, is_in_flight) = (Request::EpochEnd(asked.0), response.is_sent());
+        Exchange { is_in_flight, ..exchange(client, self.leader, request, response) }
     }
 
     /// The first fetch from a new leader, in a release whose leader checks the epoch in that fetch.
