@@ -35,9 +35,9 @@ test("a pasted post gets a suggested figure, its names and its steps, and plays 
   await page.frameLocator("iframe").locator("text", { hasText: "Broker B" }).waitFor();
   await page.getByText("Connect to the text").click();
   for (const [index, item] of LIST.entries()) await page.getByLabel(item).selectOption(String(index + 2));
+  await page.getByRole("button", { name: "Say this before" }).click();
   await page.getByRole("button", { name: "Link the names" }).click();
-  await page.getByRole("button", { name: "Say this above" }).click();
-  await page.frameLocator("iframe").locator("blockquote", { hasText: "up to offset 99 the figure shows 100" }).waitFor();
+  await page.frameLocator("iframe").locator("blockquote:has(+ ol)", { hasText: "up to offset 99 the figure shows 100" }).waitFor();
   await assertAccessible(page, "the form of a figure");
   await page.frameLocator("iframe").getByRole("link", { name: "(scene 4)" }).click();
   await page.frameLocator("iframe").locator(".dots[aria-label^='Scene 4']").waitFor();

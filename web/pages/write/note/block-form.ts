@@ -7,7 +7,7 @@ import type { Block } from "../../../npm/src/blocks.ts";
 import type { Editor } from "../editor.ts";
 import type { FigureForm, sceneOptions } from "../form.ts";
 import { messages } from "./messages.ts";
-import { lastLineOf, listOf, withAttachedItem, withNameLinks, withScene } from "./prose.ts";
+import { lastLineOf, listOf, withAttachedItem, withNameLinks, withRemark, withScene } from "./prose.ts";
 
 export interface FormPage {
   editor: Editor;
@@ -28,7 +28,7 @@ export class BlockForm {
     const linkNames = button(messages.linkNames, () => this.editLines((lines, block, { names }) => withNameLinks(lines, block, names)));
     this.root.append(element("details", { class: "prose" }, element("summary", {}, messages.prose), this.hint, this.items, linkNames));
     const { offsetHint } = this.form;
-    offsetHint.after(button(messages.addHint, () => this.editLines((lines, { line }) => lines.map((text, index) => (index === line - 1 ? `> ${offsetHint.textContent}\n\n${text}` : text)))));
+    offsetHint.after(button(messages.addHint, () => this.editLines((lines, block) => withRemark(lines, block, offsetHint.textContent))));
     this.root.hidden = true;
   }
 

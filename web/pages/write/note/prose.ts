@@ -88,6 +88,13 @@ export function withAttachedItem(lines: string[], index: number, block: Block, s
   return edited;
 }
 
+/** The lines with a quoted remark before a block, or before the steps that lead to it, where a reader meets it first. */
+export function withRemark(lines: string[], block: Block, remark: string): string[] {
+  let first = Math.min(block.line - 1, ...listOf(lines, block).map(({ index }) => index));
+  while (/^[│┌]/.test(lines[first - 1] ?? "")) first -= 1;
+  return lines.map((line, index) => (index === first ? `${lines[first - 1] ? "\n" : ""}> ${remark}\n\n${line}` : line));
+}
+
 /** The paragraph that ends at a line, or else the one before it. */
 export function paragraphAt(lines: string[], index: number): number[] {
   const indices = section(lines, index, -1).slice(0, PARAGRAPH_LINES_MAX);
@@ -103,7 +110,8 @@ export function withNameLinks(lines: string[], block: Block, { brokers, records 
   const names = `(?:[Bb]roker|[Ll]eader|[Ff]ollower|브로커|리더|팔로워) (${anyOf(brokers)})|(?<!onsumer |컨슈머 )(?!A [a-z])(?:(${bare})|(${anyOf(records.filter((name) => !/^[a-z]$/.test(name)))}))`;
   const pattern = new RegExp(`\`[^\`]*\`|\\[[^\\]]*\\]\\([^)]*\\)|<[^>]*>|\\w+://\\S+|(?<![\\w-])(?:${names})(?![\\w-]|대|개)`, "g");
   const items = listOf(lines, block).map(({ index }) => index);
-  const indices = new Set([...paragraphAt(lines, block.line - 2), ...items, ...items.length > 0 ? paragraphAt(lines, items[0] - 1) : []]);
+  const withoutRemarks = lines.map((line) => (line.startsWith("> ") ? "" : line));
+  const indices = new Set([...paragraphAt(lines, block.line - 2), ...items, ...items.length > 0 ? paragraphAt(withoutRemarks, items[0] - 1) : []]);
   return lines.map((line, index) => (indices.has(index) ? line.replace(pattern, (phrase, withNoun?: string, alone?: string, record?: string) => {
     const broker = withNoun ?? alone;
     const target = broker ? `broker-${broker}` : record && `record-${record}`;
