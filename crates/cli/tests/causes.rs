@@ -33,7 +33,7 @@ fn moved_figures(slug: &str, turn: usize) -> Vec<Figure> {
             .filter(|value| own != [*value]);
         moves.extend(values.map(|value| Settings::NONE.with(control, Some(value))));
     }
-    let moved = in_turn(turn, 3, moves).into_iter().map(|settings| {
+    let moved = in_turn(turn, 2, moves).into_iter().map(|settings| {
         let mut figure = open();
         figure.move_control(settings, En);
         figure
@@ -207,7 +207,7 @@ mod large {
         let pairs: usize = all.iter().map(|findings| findings.pairs).sum();
         let decisions: usize = all.iter().map(|findings| findings.decisions).sum();
         assert!(
-            pairs > at_least(700 / 3) && decisions > at_least(600 / 3),
+            pairs > at_least(700 / 2) && decisions > at_least(600 / 2),
             "{pairs} pairs, {decisions} decisions"
         );
     }

@@ -277,7 +277,7 @@ mod large {
     fn no_gain_is_claimed_between_runs_with_different_faults() {
         let (mut different, mut gains, mut wrong) = (0, 0, Vec::new());
         for (turn, slug) in sample(library::slugs()).into_iter().enumerate() {
-            for position in in_turn(turn, 5, POSITIONS) {
+            for position in in_turn(turn, 3, POSITIONS) {
                 let figure = moved(slug, &[position]);
                 let Some(comparison @ ComparedTakes { before, now, .. }) = figure.comparison()
                 else {
@@ -303,7 +303,7 @@ mod large {
             }
         }
         assert_eq!(wrong, []);
-        assert!(different > at_least(50 / 5) && gains > at_least(300 / 5), "{different} {gains}");
+        assert!(different > at_least(50 / 3) && gains > at_least(300 / 3), "{different} {gains}");
     }
 }
 

@@ -45,14 +45,11 @@ fn assert_true<T: Sync>(
 }
 
 #[test]
-fn every_failure_at_every_slider_position() {
-    // The values of acks take turns, so each position has all of them in some failure.
-    let positions = |(turn, failure)| {
-        let acks = ACKS.into_iter().cycle().skip(turn);
-        Position::all().zip(acks).map(move |(position, acks)| (failure, position, acks))
-    };
-    let cases: Vec<_> = offered().into_iter().enumerate().flat_map(positions).collect();
-    assert_true(&cases, 1_000_000 / ACKS.len(), |&(failure, position, acks): &(Failure, _, _)| {
+fn every_failure_at_every_slider_position_and_acks() {
+    let positions =
+        |failure| Position::all().flat_map(move |it| ACKS.map(|acks| (failure, it, acks)));
+    let cases: Vec<_> = offered().into_iter().flat_map(positions).collect();
+    assert_true(&cases, 1_000_000, |&(failure, position, acks): &(Failure, _, _)| {
         (
             format!("{} {position:?} {acks:?}", failure.name),
             meaning::of_run(&play(failure.scenario(), position, acks)),

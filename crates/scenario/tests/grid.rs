@@ -8,26 +8,20 @@ use highwater_scenario::Settings;
 use highwater_scenario::model::Scenario;
 use highwater_scenario::sweep::Position;
 use highwater_scenario::{Completion, Fit, RunOutcome, ScriptEnd, Timeline, library};
-use highwater_test_support::{at_least, in_turn, sample};
+use highwater_test_support::{at_least, sample};
 use rayon::prelude::*;
 
-fn sweep(
-    scenario: Scenario,
-    base: &str,
-    positions: Vec<Position>,
-) -> impl Iterator<Item = (Position, Timeline)> {
+fn sweep(scenario: Scenario, base: &str) -> impl Iterator<Item = (Position, Timeline)> {
     let (scenario, base) = (Rc::new(scenario), Settings::read(base).unwrap());
-    positions.into_iter().map(move |at| {
+    Position::all().map(move |at| {
         (at, Timeline::run(Rc::clone(&scenario), at.apply(&scenario, &base)).unwrap())
     })
 }
 
-/// Each scenario plays one of so many shares of the positions.
-fn assert_library_completes(base: &str, shares: usize) {
-    let runs = sample(library::slugs()).into_par_iter().enumerate().map(|(turn, slug)| {
-        let positions = in_turn(turn, shares, Position::all());
+fn assert_library_completes(base: &str) {
+    let runs = sample(library::slugs()).into_par_iter().map(|slug| {
         let (mut runs, mut incomplete) = (0, Vec::new());
-        for (at, run) in sweep(library::scenario(slug).unwrap(), base, positions) {
+        for (at, run) in sweep(library::scenario(slug).unwrap(), base) {
             runs += 1;
             let (end, id) = (run.last(), highwater_engine::PartitionId(0));
             let log = end
@@ -47,23 +41,23 @@ fn assert_library_completes(base: &str, shares: usize) {
         assert!(incomplete.is_empty(), "\n{}", incomplete.join("\n"));
         runs
     });
-    assert!(runs.sum::<usize>() >= at_least(3_600 / shares));
+    assert!(runs.sum::<usize>() >= at_least(3_600));
 }
 
 #[test]
 fn the_library_plays_at_every_position_without_giving_up_a_line() {
-    assert_library_completes("", 1);
+    assert_library_completes("");
 }
 
 #[test]
 fn and_with_acks_1() {
-    assert_library_completes("acks=1", 3);
+    assert_library_completes("acks=1");
 }
 
 #[test]
 fn and_under_the_oldest_and_the_newest_kafka() {
     for generation in [Generation::Hw, Generation::Elr] {
-        assert_library_completes(&format!("gen={generation}"), 3);
+        assert_library_completes(&format!("gen={generation}"));
     }
 }
 
@@ -84,7 +78,7 @@ fn texts_with_fixed_numbers_reach_their_end() {
             "s1-loss" => Some(25),
             _ => None,
         };
-        for (at, run) in sweep(scenario, "", Position::all().collect()) {
+        for (at, run) in sweep(scenario, "") {
             if let Some(expected) = stuck_at.filter(|_| run.fit() == Fit::Authored) {
                 assert!(
                     matches!(run.script_end(), ScriptEnd::Stuck { line, .. } if *line == expected),
@@ -104,7 +98,7 @@ fn texts_with_fixed_numbers_reach_their_end() {
 #[track_caller]
 fn assert_grid(link: &str, count: fn(RunOutcome) -> u64, expected: impl Fn(Position) -> u64) {
     let (slug, base) = link.split_once('?').unwrap_or((link, ""));
-    for (at, run) in sweep(library::scenario(slug).unwrap(), base, Position::all().collect()) {
+    for (at, run) in sweep(library::scenario(slug).unwrap(), base) {
         assert_eq!(count(run.outcome()), expected(at), "{link} {at:?}");
     }
 }
@@ -216,7 +210,7 @@ fn a_lost_zone_has_the_leader_at_every_position() {
         .into_iter()
         .chain([playground])
     {
-        for (at, run) in sweep(scenario, "", Position::all().collect()) {
+        for (at, run) in sweep(scenario, "") {
             let leader = run.state_at(0).registration(PartitionId(0)).unwrap().leader;
             let has_stopped = run.events().any(
                 |it| matches!(it.fact, Fact::Stopped { broker, .. } if Some(broker) == leader),

@@ -4,7 +4,6 @@ import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { test } from "node:test";
 
-import { inTurn } from "../support/found.mjs";
 import { assertAccessible } from "./axe.mjs";
 import { useBrowser } from "./browser.mjs";
 import * as reader from "./reader.mjs";
@@ -15,18 +14,6 @@ const shows = (page, id, hasText) => page.getByTestId(id).filter({ hasText }).wa
 const settings = (page) => page.locator(".dials :is(input, [aria-pressed=true])")
   .evaluateAll((controls) => controls.map((control) => control.value || control.dataset.testid.split("-")[1]).join(" "));
 const STEPS = ["3 2 off 1", "1 1 off all", "2 2 off all", "3 1 off all", "3 3 off all", "3 3 off all", "3 2 on all"];
-
-async function pressEachMoment(page, press, step) {
-  const sentences = new Set();
-  const moments = await page.locator(".moments button").all();
-  for (const moment of moments) {
-    await press(moment);
-    await moment.and(page.locator("[aria-current]")).waitFor();
-    await reader.assertInView(page, ["before-diagram", "before-sentence", "diagram", "sentence", "play"], step);
-    sentences.add(await page.getByTestId("before-sentence").innerText());
-  }
-  assert.ok(moments.length >= 3 && sentences.size === moments.length, [...sentences].join("\n"));
-}
 
 for (const [way, options, press] of [
   ["touch in Korean", { touch: true, lang: "ko", theme: "dark" }, (control) => control.tap()],
@@ -42,7 +29,7 @@ for (const [way, options, press] of [
     await assertAccessible(page, "the first result");
     for (const [index, expected] of STEPS.entries()) {
       const number = index + 1;
-      // The two ways take turns with axe and with the moments.
+      // The two ways take turns with axe.
       const isAudited = index % 2 === (options.touch ? 0 : 1);
       await press(page.getByTestId("next"));
       await isAt(number);
@@ -53,7 +40,15 @@ for (const [way, options, press] of [
       assert.equal(await settings(page), expected);
       await shows(page, "live", await page.locator(".result p").first().innerText());
       if (isAudited) await assertAccessible(page, `step ${number}`);
-      if (!isAudited) await pressEachMoment(page, press, `step ${number}`);
+      const sentences = new Set();
+      const moments = await page.locator(".moments button").all();
+      for (const moment of moments) {
+        await press(moment);
+        await moment.and(page.locator("[aria-current]")).waitFor();
+        await reader.assertInView(page, ["before-diagram", "before-sentence", "diagram", "sentence", "play"], `step ${number}`);
+        sentences.add(await page.getByTestId("before-sentence").innerText());
+      }
+      assert.ok(moments.length >= 3 && sentences.size === moments.length, [...sentences].join("\n"));
       await reader.assertInView(page, ["next"], `step ${number}`);
       if (number !== 4) continue;
       await press(page.getByTestId("next"));
@@ -133,16 +128,15 @@ test("on a phone, a library scenario opens on its caption and leads to what woul
   await page.getByTestId("side-2").and(page.locator("[aria-pressed=true]")).waitFor();
 });
 
-// The languages take turns, so each scenario is opened once.
-for (const [turn, lang] of ["ko", "en"].entries()) {
-  test(`on a phone, the main scenarios with up to three brokers open on one screen: ${lang}`, async (t) => {
+for (const lang of ["ko", "en"]) {
+  test(`on a phone, every main scenario with up to three brokers opens on one screen: ${lang}`, async (t) => {
     const { page } = await open(t, { touch: true, lang });
     const library = readFileSync(new URL("../../../scenarios/library.txt", import.meta.url), "utf8");
     const slugs = library.split("\n[conformance]")[0].match(/^[a-z][\w-]*/gm);
     const { scenarios } = await page.evaluate(async () => (await fetch("library.json")).json());
     const outside = [];
     let count = 0;
-    for (const slug of inTurn(turn, 2, slugs)) {
+    for (const slug of slugs) {
       await reader.visit(page, slug);
       await shows(page, "shown-title", scenarios.find((entry) => entry.slug === slug).title[lang]);
       if (await page.getByTestId("stage").locator("[data-broker]").count() > 3) continue;
@@ -157,7 +151,7 @@ for (const [turn, lang] of ["ko", "en"].entries()) {
         return parts.filter((id) => box(id).top < 0 || box(id).bottom > limit(id) + 1).map((id) => `${slug}: ${id} by ${Math.round(box(id).bottom - limit(id))}`);
       }, slug));
     }
-    assert.ok(count > 60 / 2, `${count} scenarios`);
+    assert.ok(count > 60, `${count} scenarios`);
     assert.deepEqual(outside, []);
   });
 }

@@ -56,9 +56,9 @@ test("every other page starts", async (t) => {
   assert.ok(paths.length > 250);
   const { page, problems } = await open(t, { path: "before.html", started: false, expectProblems: true });
   const site = page.url();
-  // The pages of scenarios and recordings come from one template each, so every twentieth stands for them.
+  // The pages of scenarios and recordings come from one template each, so every tenth stands for them.
   const isGenerated = (path) => /^(docs|en|ko|played)\/(?!(index|learn|library)\.html)/.test(path);
-  for (const path of atLeast(25, paths.filter((path, index) => !isGenerated(path) || index % 20 === 0))) {
+  for (const path of atLeast(30, paths.filter((path, index) => !isGenerated(path) || index % 10 === 0))) {
     await page.goto(new URL(path, site).href);
     if (path.startsWith("played/")) {
       assert.equal(await page.evaluate(() => getComputedStyle(document.querySelector("table")).borderCollapse), "collapse", path);

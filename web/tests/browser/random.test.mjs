@@ -10,7 +10,7 @@ import { generator } from "../support/seeded.mjs";
 const { open } = useBrowser();
 
 /** The test ends once it has taken this many actions, with more than this many different controls. */
-const [ACTIONS, CONTROLS] = [120, 40];
+const [ACTIONS, CONTROLS] = [200, 40];
 
 /** One action inside the page: a control is chosen among those that are there and used. */
 function act([first, second, third]) {

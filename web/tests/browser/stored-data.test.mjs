@@ -25,8 +25,8 @@ test("every released address exists", () => {
 
 for (const release of RELEASES) {
   test(`links of ${release} open paused at their position`, async (t) => {
-    const links = released(release, "links.txt").split("\n").filter((row) => !row.startsWith("#")).filter((_, row) => row % 16 === 0);
-    assert.ok(links.length >= 4);
+    const links = released(release, "links.txt").split("\n").filter((row) => !row.startsWith("#")).filter((_, row) => row % 8 === 0);
+    assert.ok(links.length >= 7);
     for (const [hash, pin] of links.map((row) => row.split("\t"))) {
       const { page, close } = await open(t, { hash, lang: "en" });
       const position = await page.getByTestId("scrubber").getAttribute("aria-valuetext");
