@@ -63,14 +63,14 @@ export class Picture {
     this.lightUp();
   }
 
-  /** A broker or a record is found by its label, which a stored picture has too. A long name has an ellipsis. */
+  /** A broker or a record is found by its label, which a stored picture has too. A long name has an ellipsis, and then its whole number. */
   private lightUp(): void {
     for (const part of this.root.querySelectorAll(".pointed")) part.classList.remove("pointed");
     if (!this.pointed) return;
     const { kind, value } = this.pointed;
     for (const label of this.root.querySelectorAll(kind === "record" ? ".c > text" : ".d-row > text")) {
       const [start, end] = label.textContent.replace(/^(Broker|브로커) |^#/, "").split("…") as [string, string?];
-      if (end === undefined ? value === start : value.startsWith(start) && value.endsWith(end)) label.parentElement?.classList.add("pointed");
+      if (end === undefined ? value === start : value.startsWith(start) && ["", /\d*$/.exec(value)?.[0]].includes(end)) label.parentElement?.classList.add("pointed");
     }
   }
 

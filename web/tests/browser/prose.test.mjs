@@ -194,3 +194,14 @@ test("a line between two steps stays outside them", async (t) => {
   await preview.locator("main > p", { hasText: "[Second round]" }).waitFor();
   assert.deepEqual(await preview.locator("li").allInnerTexts(), ["A step that\nis wrapped.", "The leader writes.", "The follower fetches. (scene 3)"]);
 });
+
+test("a phrase lights up only its own record when the names are shortened", async (t) => {
+  const { page } = await open(t);
+  const script = `<script src="${new URL("figure.js", page.url()).href}" defer></script>`;
+  const [first, second] = ["order_confirmation1", "order_confirmation11"];
+  const text = `scenario s\ncluster kafka=4.4 brokers=2\ntopic t rf=2\nproduce ${first}\nproduce ${second}\nuntil acked ${second}\nsay en "Done."`;
+  const post = await publish(t, page, `<html lang="en">${script}<a href="#record-${second}">Record</a><highwater-figure scene="99">${text}</highwater-figure>`);
+  await post.locator(".c > text", { hasText: /…1$/ }).first().waitFor();
+  await post.getByRole("link", { name: "Record" }).focus();
+  assert.deepEqual((await post.locator(".c.pointed > text").allTextContents()).map((label) => label.split("…")[1]), ["11", "11"]);
+});

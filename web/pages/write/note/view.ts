@@ -54,7 +54,7 @@ export class NoteView {
   private readonly downloaded = new Set<string>();
   private readonly breaks = element("input", { type: "checkbox" });
   /** Shown until the note begins with a heading or has front matter. */
-  private readonly title = element("input", { placeholder: messages.noteTitle, "aria-label": messages.noteTitle, size: "14" });
+  private readonly title = element("input", { placeholder: messages.noteTitle, "aria-label": messages.noteTitle });
   private readonly storageWarning = element("p", { class: "banner", role: "alert" });
   private readonly folderPicker = filePicker((files) => this.page.status.during(this.addImages(files, "folder")), { webkitdirectory: "" });
   private readonly folderButton = button(messages.addFolder, () => this.folderPicker.click());
