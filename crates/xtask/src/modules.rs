@@ -1,6 +1,7 @@
 //! Builds the site's WebAssembly modules with cargo, wasm-bindgen and wasm-opt.
 
 use std::path::Path;
+use std::process::Command;
 use std::{env, fs, thread};
 
 use anyhow::{Context, Result};
@@ -54,11 +55,20 @@ pub(crate) fn build(places: &Places, programs: &Programs, profile: Profile) -> R
         let sysroot = programs.answer("rustc", &["--print", "sysroot"]);
         cargo.envs([release_flags(|name| env::var(name).ok(), sysroot.as_deref())]);
     }
-    child::run(cargo.args(["--profile", profile.name()]))?;
     thread::scope(|scope| {
+        let tool = scope.spawn(|| child::run(&mut bindgen(programs, "build")));
+        child::run(cargo.args(["--profile", profile.name()]))?;
+        tool.join().expect("no panic")?;
         let start = |name| scope.spawn(move || bind(places, programs, profile, name));
         MODULES.map(start).into_iter().try_for_each(|thread| thread.join().expect("no panic"))
     })
+}
+
+/// `--package` would select other features than the tests do, and compile the shared dependencies again.
+fn bindgen(programs: &Programs, subcommand: &str) -> Command {
+    let mut command = programs.command("cargo");
+    command.args([subcommand, "--quiet", "--bin=highwater-bindgen"]);
+    command
 }
 
 /// Runs wasm-bindgen and wasm-opt on a compiled module, unless their result is up to date.
@@ -68,13 +78,12 @@ fn bind(places: &Places, programs: &Programs, profile: Profile, name: &str) -> R
     let (module, stamp) =
         (folder.join(format!("{name}_bg.wasm")), compiled.with_extension("bound"));
     let modified = |path: &Path| fs::metadata(path).and_then(|file| file.modified()).ok();
-    // This program has the options of both tools.
+    // This program has the options of wasm-opt.
     let inputs = [compiled.clone(), env::current_exe()?];
     if module.exists() && inputs.iter().all(|input| modified(input) < modified(&stamp)) {
         return Ok(());
     }
-    let options = ["--target=web", "--no-typescript", "--out-dir"];
-    child::run(programs.command("wasm-bindgen").args(options).arg(&folder).arg(compiled))?;
+    child::run(bindgen(programs, "run").arg("--").arg(compiled).arg(&folder))?;
     if profile == Profile::Release {
         child::run(
             programs.command("wasm-opt").args(WASM_OPT).arg(&module).arg("-o").arg(&module),

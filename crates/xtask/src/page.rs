@@ -13,7 +13,7 @@ use crate::progress;
 use crate::setup::{self, Need};
 
 /// What building the site needs.
-pub(crate) const NEEDS: &[Need] = &[Need::WasmTarget, Need::BindgenCli, Need::NodeTools];
+pub(crate) const NEEDS: &[Need] = &[Need::WasmTarget, Need::NodeTools];
 
 /// The variable from which `web/tooling/build` reads the site's address.
 const BASE_URL: &str = "HIGHWATER_SITE";

@@ -29,7 +29,6 @@ pub(crate) fn run(places: &Places, args: &Args) -> Result<()> {
 
     setup::ensure(places, page::NEEDS)?;
     if !args.release {
-        server.update(&json!({ "step": "playground" }))?;
         progress::step(
             "the playground (about 3 minutes on two cores when nothing is compiled yet)",
         );

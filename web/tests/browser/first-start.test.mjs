@@ -31,7 +31,7 @@ test("one address shows the progress, the preview and the site, and closes with 
 
   assert.equal(await status("en.txt"), 503, "an earlier preview is not served");
   const { page } = await open(t, { path: `${url}en/library.html`, started: false, expectProblems: true });
-  assert.equal(await page.locator("[aria-current]").innerText(), "Install wasm-bindgen");
+  assert.equal(await page.locator("[aria-current]").innerText(), "Build the playground");
   await assertAccessible(page, "the progress");
 
   update({ step: "site", hasPreview: true });

@@ -18,7 +18,7 @@ interface State {
 
 const HOST = "127.0.0.1";
 const [port, parent, folder] = process.argv.slice(2);
-const state: State = { step: "bindgen", hasPreview: false };
+const state: State = { step: "playground", hasPreview: false };
 createInterface(process.stdin).on("line", (line) => void Object.assign(state, JSON.parse(line)));
 
 const files = sirv(folder, { dev: true });

@@ -1,7 +1,7 @@
 //! Finding out what this machine lacks, and installing it.
 //!
 //! What is there already is never installed again, and nothing is installed that the task at hand
-//! does not need. Rust tools go to a folder that all clones share; Node packages stay in the
+//! does not need. Trunk goes to a folder that all clones share; Node packages stay in the
 //! clone; only browsers are installed for the whole machine, by its package manager.
 
 mod browser;
@@ -26,8 +26,6 @@ pub(crate) use rust::WASM_TARGET;
 pub(crate) enum Need {
     /// The standard library for WebAssembly.
     WasmTarget,
-    /// wasm-bindgen, of exactly the version in Cargo.lock.
-    BindgenCli,
     /// The development server, which builds the site again after each edit.
     Trunk,
     /// esbuild, wasm-opt, and what the browser tests import.
@@ -40,8 +38,7 @@ pub(crate) enum Need {
 
 impl Need {
     /// What building the site and testing it need.
-    pub(crate) const FOR_TESTS: &[Need] =
-        &[Need::WasmTarget, Need::BindgenCli, Need::NodeTools, Need::Browser];
+    pub(crate) const FOR_TESTS: &[Need] = &[Need::WasmTarget, Need::NodeTools, Need::Browser];
 }
 
 /// A machine on which what was asked for is in place.
@@ -67,36 +64,30 @@ pub(crate) fn ensure(places: &Places, needs: &[Need]) -> Result<Ready> {
     if needs.contains(&Need::WasmTarget) {
         rust::ensure_wasm_target(&programs)?;
     }
-    ensure_rust_tools(places, &programs, needs)?;
+    if needs.contains(&Need::Trunk) {
+        ensure_trunk(places, &programs)?;
+    }
     // A native wasm-opt is faster than the Node package, which is compiled to WebAssembly.
     let installed = Programs::preferring_installed(places)?;
     let is_usable =
-        needs.contains(&Need::BindgenCli) && node::has_pinned_wasm_opt(places, &installed);
+        needs.contains(&Need::WasmTarget) && node::has_pinned_wasm_opt(places, &installed);
     let programs = if is_usable { installed } else { programs };
     Ok(Ready { programs, browser })
 }
 
-fn ensure_rust_tools(places: &Places, programs: &Programs, needs: &[Need]) -> Result<()> {
-    let mut wanted = Vec::new();
-    if needs.contains(&Need::Trunk) {
-        wanted.push(rust::trunk());
-    }
-    if needs.contains(&Need::BindgenCli) {
-        wanted.push(rust::bindgen_cli(places)?);
-    }
-    if rust::missing(programs, &wanted).is_empty() {
+fn ensure_trunk(places: &Places, programs: &Programs) -> Result<()> {
+    if rust::has_trunk(programs) {
         return Ok(());
     }
     let _alone = lock(&places.tools)?;
-    // Another clone may have installed them while this one waited for the lock.
-    for tool in rust::missing(programs, &wanted) {
-        if let Err(failure) = prebuilt::install(places, programs, tool.program, &tool.version) {
-            progress::note(&format!("{}: {failure:#}; compiling it instead", tool.program));
-        }
+    // Another clone may have installed it while this one waited for the lock.
+    if !rust::has_trunk(programs)
+        && let Err(failure) = prebuilt::install(places, programs)
+    {
+        progress::note(&format!("trunk: {failure:#}; compiling it instead"));
     }
     // This also catches a downloaded binary that does not run on this system.
-    let missing = rust::missing(programs, &wanted);
-    rust::install(places, programs, &missing)
+    if rust::has_trunk(programs) { Ok(()) } else { rust::compile_trunk(places, programs) }
 }
 
 /// Keeps two set-ups from working in the same tool folder until the file is dropped.

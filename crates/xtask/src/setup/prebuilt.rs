@@ -1,4 +1,4 @@
-//! Downloads the official binaries of trunk and wasm-bindgen with `curl` and `tar`.
+//! Downloads the official binary of trunk with `curl` and `tar`.
 //!
 //! Nothing is unpacked before its SHA-256 matches the one pinned here.
 
@@ -8,14 +8,13 @@ use std::{env, fs};
 use anyhow::{Context, Result, anyhow, bail};
 use sha2::{Digest, Sha256};
 
+use super::rust::TRUNK_VERSION;
 use crate::child::{self, Programs};
 use crate::places::Places;
 use crate::progress;
 
-/// Platform, the release's target, and the archive's SHA-256.
-type Checksums = [(&'static str, &'static str, &'static str); 4];
-
-const TRUNK_0_22_1: Checksums = [
+/// The platform, the release's target, and the SHA-256 of the archive of [`TRUNK_VERSION`].
+const TRUNK: [(&str, &str, &str); 4] = [
     (
         "linux-x86_64",
         "x86_64-unknown-linux-musl",
@@ -38,74 +37,30 @@ const TRUNK_0_22_1: Checksums = [
     ),
 ];
 
-const BINDGEN_0_2_132: Checksums = [
-    (
-        "linux-x86_64",
-        "x86_64-unknown-linux-musl",
-        "b541dbefbab6f8aa68dd86bc0f52a3877bd5ef042bc851639616536ead9bc630",
-    ),
-    (
-        "linux-aarch64",
-        "aarch64-unknown-linux-gnu",
-        "3cd5cea0fe583f0eb83a65727bbb5b996c080f97b618855c0635dee43686a7d6",
-    ),
-    (
-        "macos-x86_64",
-        "x86_64-apple-darwin",
-        "33a0e720fe634227bb59deda081c22b9526007bd706e6af73547c16be77c78ff",
-    ),
-    (
-        "macos-aarch64",
-        "aarch64-apple-darwin",
-        "b269bd7c7f44fb375227c587962e97dc45a5fdded31947d316ec0920c3ac5bdc",
-    ),
-];
-
 /// A release archive.
 struct Archive<'a> {
     /// Its path on GitHub or a mirror.
     path: String,
     sha256: &'a str,
-    /// The folder within the archive that holds the binaries.
-    folder: String,
-    binaries: &'a [&'a str],
 }
 
-fn pinned(program: &str, version: &str, platform: &str) -> Option<Archive<'static>> {
-    let find = |checksums: Checksums| checksums.into_iter().find(|row| row.0 == platform);
-    match (program, version) {
-        ("trunk", "0.22.1") => {
-            let (_, target, sha256) = find(TRUNK_0_22_1)?;
-            let path = format!("trunk-rs/trunk/releases/download/v{version}/trunk-{target}.tar.gz");
-            Some(Archive { path, sha256, folder: String::new(), binaries: &["trunk"] })
-        }
-        ("wasm-bindgen", "0.2.132") => {
-            let (_, target, sha256) = find(BINDGEN_0_2_132)?;
-            let folder = format!("wasm-bindgen-{version}-{target}");
-            let path =
-                format!("wasm-bindgen/wasm-bindgen/releases/download/{version}/{folder}.tar.gz");
-            Some(Archive { path, sha256, folder, binaries: &["wasm-bindgen"] })
-        }
-        _ => None,
-    }
+fn pinned(platform: &str) -> Option<Archive<'static>> {
+    let (_, target, sha256) = TRUNK.into_iter().find(|row| row.0 == platform)?;
+    let path = format!("trunk-rs/trunk/releases/download/v{TRUNK_VERSION}/trunk-{target}.tar.gz");
+    Some(Archive { path, sha256 })
 }
 
-/// Installs a program into the tool folder.
-pub(super) fn install(
-    places: &Places,
-    programs: &Programs,
-    program: &str,
-    version: &str,
-) -> Result<()> {
+/// Installs trunk into the tool folder.
+pub(super) fn install(places: &Places, programs: &Programs) -> Result<()> {
     let host = env::var("HIGHWATER_DOWNLOADS").ok().filter(|host| !host.is_empty());
     let host = host.as_deref().unwrap_or("https://github.com");
     if host == "off" {
         bail!("downloads are off");
     }
     let platform = format!("{}-{}", env::consts::OS, env::consts::ARCH);
-    let archive = pinned(program, version, &platform)
-        .ok_or_else(|| anyhow!("no checksum is pinned for {version} on {platform}"))?;
-    progress::step(&format!("{program} {version}: downloading the official binary"));
+    let archive =
+        pinned(&platform).ok_or_else(|| anyhow!("no checksum is pinned for {platform}"))?;
+    progress::step(&format!("trunk {TRUNK_VERSION}: downloading the official binary"));
     archive.install(host, places, programs)
 }
 
@@ -116,10 +71,7 @@ impl Archive<'_> {
             fs::create_dir_all(folder).context(folder.display().to_string())?;
         }
         let outcome = self.unpack(host, &scratch, programs).and_then(|()| {
-            self.binaries.iter().try_for_each(|name| {
-                fs::rename(scratch.join(&self.folder).join(name), bin.join(name))
-                    .context(format!("install {name}"))
-            })
+            fs::rename(scratch.join("trunk"), bin.join("trunk")).context("install trunk")
         });
         // Leftovers only cost disk space.
         fs::remove_dir_all(&scratch).ok();
@@ -151,7 +103,6 @@ mod tests {
     use std::net::TcpListener;
     use std::thread;
 
-    use super::super::rust;
     use super::*;
 
     /// Answers one request on a local port, and returns the URL.
@@ -173,32 +124,18 @@ mod tests {
         let root = temporary.path();
         let places = Places { root: root.into(), tools: root.join("tools"), target: root.into() };
         let programs = Programs::new(&places).unwrap();
-        fs::create_dir(root.join("release")).unwrap();
-        fs::write(root.join("release/tool"), "binary").unwrap();
-        let body = programs.command("tar").args(["-czf", "-", "release"]).output().unwrap().stdout;
+        fs::write(root.join("trunk"), "binary").unwrap();
+        let body = programs.command("tar").args(["-czf", "-", "trunk"]).output().unwrap().stdout;
         let install = |status, sha256: &str| {
-            let archive = Archive {
-                path: "a.tar.gz".into(),
-                sha256,
-                folder: "release".into(),
-                binaries: &["tool"],
-            };
+            let archive = Archive { path: "a.tar.gz".into(), sha256 };
             archive.install(&serve(status, body.clone()), &places, &programs)
         };
-        let installed = places.tools_bin().join("tool");
+        let installed = places.tools_bin().join("trunk");
 
         assert!(install(404, &sha256(&body)).unwrap_err().to_string().contains("404"));
         assert!(install(200, &sha256(b"other")).unwrap_err().to_string().contains("SHA-256"));
         assert!(!installed.exists());
         install(200, &sha256(&body)).unwrap();
         assert_eq!(fs::read_to_string(installed).unwrap(), "binary");
-    }
-
-    #[test]
-    fn the_versions_in_use_are_pinned() {
-        for tool in [rust::trunk(), rust::bindgen_cli(&Places::find().unwrap()).unwrap()] {
-            assert!(pinned(tool.program, &tool.version, "linux-x86_64").is_some());
-            assert!(pinned(tool.program, "0.0.0", "linux-x86_64").is_none());
-        }
     }
 }

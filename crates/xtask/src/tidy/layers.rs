@@ -23,8 +23,8 @@ const ONLY_IN_WEB: &[&str] = &["gloo", "js-sys", "rand", "wasm-bindgen", "web-sy
 /// The only crate that connects to a cluster. Its TLS and key stores need random numbers.
 const NETWORK: &str = "highwater-snapshot";
 
-/// The crate at the top, and the one that is not part of the product.
-const NOT_BELOW_WEB: &[&str] = &["highwater-web", "xtask"];
+/// The crate at the top, and those that build it.
+const NOT_BELOW_WEB: &[&str] = &["highwater-web", "highwater-bindgen", "xtask"];
 
 /// Checks the dependencies of every crate of the workspace.
 pub(super) fn check(programs: &Programs, root: &Path) -> Result<Vec<TidyFinding>> {

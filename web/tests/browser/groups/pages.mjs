@@ -6,3 +6,4 @@ import "../explain.test.mjs";
 import "../finding.test.mjs";
 import "../manual.test.mjs";
 import "../site.test.mjs";
+import "../story.test.mjs";

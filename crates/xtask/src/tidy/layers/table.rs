@@ -8,6 +8,7 @@ pub(super) const LAYERS: &[(&str, &[&str])] = &[
     ("highwater-test-support", &[]),
     // It is compiled first, and `generate` has to run while other crates do not compile.
     ("xtask", &[]),
+    ("highwater-bindgen", &[]),
     ("highwater-engine", &["highwater-protocol"]),
     ("highwater-kafka-output", &["highwater-engine", "highwater-protocol"]),
     (

@@ -1,0 +1,7 @@
+// The playground as a whole: its layout, its failures, and random use.
+
+import "../copies.test.mjs";
+import "../layout.test.mjs";
+import "../playground.test.mjs";
+import "../random.test.mjs";
+import "../undo.test.mjs";
