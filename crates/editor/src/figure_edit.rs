@@ -36,6 +36,11 @@ pub enum FigureEdit {
         side: usize,
         time: u64,
     },
+    /// Adds a scene about the request that a follower sends at a simulated time.
+    Request {
+        side: usize,
+        time: u64,
+    },
     /// Opens the figure on a scene.
     Open {
         side: usize,
@@ -91,12 +96,16 @@ pub fn edit_figure(text: &str, edit: &FigureEdit) -> Option<String> {
         }
         FigureEdit::Hide { scene: 0, .. } => return None,
         FigureEdit::Hide { side, scene } => with_scene(text, *side, *scene, None)?,
-        FigureEdit::Add { side, time } => {
+        FigureEdit::Add { side, time } | FigureEdit::Request { side, time } => {
+            let kind = if matches!(edit, FigureEdit::Add { .. }) {
+                EditKind::Add
+            } else {
+                EditKind::Request
+            };
             let mut figure = open(text)?;
             figure.choose(*side);
             let id = figure.take()?.new_moment_id(*time);
-            let [hide, add] =
-                [EditKind::Caption, EditKind::Add].map(|kind| MomentEdit::new(id, kind, None));
+            let [hide, add] = [EditKind::Caption, kind].map(|kind| MomentEdit::new(id, kind, None));
             let (hide, add) = (on_side(text, *side, hide)?, on_side(text, *side, add)?);
             with_moment_line(&with_moment_line(text, &hide, None), &add, Some(&add.to_string()))
         }

@@ -2,6 +2,7 @@
 
 use highwater_messages::Lang;
 use highwater_messages::outcome::duration;
+use highwater_scenario::moment_edit::EditKind;
 use serde::Serialize;
 
 use crate::Names;
@@ -26,10 +27,12 @@ pub struct Form {
 
 /// An event that can get a scene.
 #[derive(Debug, Serialize)]
+#[serde(rename_all = "camelCase")]
 pub struct FormEvent {
     /// The scene that it would precede.
     pub scene: usize,
     pub time: u64,
+    pub is_request: bool,
     pub label: String,
 }
 
@@ -50,10 +53,11 @@ impl Form {
             scenes: (0..count).map(|scene| take.text(scene, lang)).collect(),
             has_result: take.moment_id(count - 1).is_none(),
             opening: take.opening_scene(),
-            events: Vec::from_iter(events.into_iter().map(|(scene, time, sentence)| FormEvent {
-                scene,
-                time,
-                label: format!("{} · {sentence}", duration(lang, time)),
+            events: Vec::from_iter(events.into_iter().map(|event| FormEvent {
+                scene: event.scene,
+                time: event.time,
+                is_request: event.kind == EditKind::Request,
+                label: format!("{} · {}", duration(lang, event.time), event.sentence),
             })),
         })
     }

@@ -3,7 +3,7 @@
 use std::cmp::Reverse;
 use std::rc::Rc;
 
-use highwater_engine::Event;
+use highwater_engine::{Event, Fact};
 use highwater_messages::{Lang, tell};
 use highwater_protocol::lag::Millis;
 use highwater_protocol::sorting::SharedSort;
@@ -28,6 +28,18 @@ pub(crate) struct Edits {
     pub(crate) opening: Option<usize>,
 }
 
+/// An event that has no scene yet.
+pub struct OfferedEvent {
+    /// The scene that it would precede.
+    pub scene: usize,
+    /// Its simulated time.
+    pub time: Millis,
+    /// The statement that gives it a scene.
+    pub kind: EditKind,
+    /// The caption that it would get.
+    pub sentence: String,
+}
+
 impl Take {
     pub(crate) fn apply_edits(&mut self) {
         let storyboard = Rc::clone(&self.storyboard);
@@ -39,7 +51,7 @@ impl Take {
         for edit in &edits {
             let index = ids.iter().position(|id| *id == Some(edit.id));
             match (edit.kind, index, edit.caption()) {
-                (EditKind::Add, Some(_), _) => {}
+                (EditKind::Add | EditKind::Request, Some(_), _) => {}
                 (EditKind::Open, Some(_), _) => self.edits.opening = index,
                 (_, Some(index), Some(_)) => scenes[index].1 = edited(edit, &scenes[index].1),
                 (_, Some(index @ 1..), None) => {
@@ -47,19 +59,26 @@ impl Take {
                     ids.remove(index);
                 }
                 // A caption describes that time of the same run, so a release with other moments still shows it.
-                (EditKind::Add, ..) | (_, None, Some(_)) if edit.id.time <= run.last().now() => {
+                (EditKind::Add | EditKind::Request, ..) | (_, None, Some(_))
+                    if edit.id.time <= run.last().now() =>
+                {
                     let position = run.position_at(edit.id.time);
                     let earlier = scenes.iter().take_while(|(end, text)| {
                         *end <= position && !matches!(text, ShotText::Result)
                     });
                     let index = earlier.count();
-                    let text = if edit.kind == EditKind::Add {
-                        let shown = scenes[..index].last().map_or(0, |(end, _)| *end);
-                        headline_at(run, shown, position)
-                            .map_or(ShotText::Step, |event| ShotText::Event(event.id))
-                    } else {
-                        self.edits.unmatched.push(edit.statement.line);
-                        edited(edit, &ShotText::Step)
+                    let shown = scenes[..index].last().map_or(0, |(end, _)| *end);
+                    let text = match (edit.kind, request_at(run, position)) {
+                        (EditKind::Add, _) => headline_at(run, shown, position)
+                            .map_or(ShotText::Step, |event| ShotText::Event(event.id)),
+                        (EditKind::Request, Some(event)) => ShotText::Event(event.id),
+                        _ => {
+                            self.edits.unmatched.push(edit.statement.line);
+                            if edit.kind == EditKind::Request {
+                                continue;
+                            }
+                            edited(edit, &ShotText::Step)
+                        }
                     };
                     scenes.insert(index, (position, text));
                     ids.insert(index, Some(edit.id));
@@ -92,34 +111,48 @@ impl Take {
         MomentId { time, nth: last.unwrap_or(0) + 1 }
     }
 
-    /// The events that `moment … add` can give a scene, each as the scene that follows it, its time and its sentence.
-    #[doc(hidden)]
+    /// The request that a scene is about.
+    pub(crate) fn request(&self, scene: usize) -> Option<&Fact> {
+        let ShotText::Event(id) = self.scenes().get(scene)?.said.unedited() else { return None };
+        Some(&self.timeline().event(*id)?.fact).filter(|fact| is_request(fact))
+    }
+
+    /// The events that a `moment` statement can give a scene, in the order of time.
     #[must_use]
-    pub fn events_without_scene(&self, lang: Lang) -> Vec<(usize, Millis, String)> {
+    pub fn events_without_scene(&self, lang: Lang) -> Vec<OfferedEvent> {
         let run = self.timeline();
-        let count = self.moment_ids().count();
+        let scenes = &self.scenes()[..self.moment_ids().count()];
         let is_last_of_time = |position: &usize| {
             *position == run.len() || run.time_at(*position) < run.time_at(position + 1)
         };
-        let mut events =
-            Vec::from_iter((1..=run.len()).filter(is_last_of_time).filter_map(|position| {
-                let scenes = &self.scenes()[..count];
-                let next = scenes.partition_point(|scene| scene.position <= position);
-                let shown = scenes[..next].last().map_or(0, |scene| scene.position);
-                Some((next, run.time_at(position), headline_at(run, shown, position)?))
-            }));
+        let mut events = Vec::new();
+        for position in (1..=run.len()).filter(is_last_of_time) {
+            let next = scenes.partition_point(|scene| scene.position <= position);
+            let has_request = next.checked_sub(1).is_some_and(|last| {
+                scenes[last].position == position && self.request(last).is_some()
+            });
+            // A request follows from the other events of its time.
+            let before = next - usize::from(has_request);
+            let shown = scenes[..before].last().map_or(0, |scene| scene.position);
+            let headline = headline_at(run, shown, position).filter(|it| !is_request(&it.fact));
+            // A request ranks with the event that it follows, above the fetches of an idle follower.
+            let weight = events_at_time(run, 0, position).map(|it| it.fact.weight()).max();
+            events.extend(headline.map(|it| (before, Some(it.fact.weight()), EditKind::Add, it)));
+            let request = request_at(run, position).filter(|_| !has_request);
+            events.extend(request.map(|it| (next, weight, EditKind::Request, it)));
+        }
         let mut offered = Vec::new();
         for between in events.chunk_by_mut(|first, second| first.0 == second.0) {
-            between.sort_shared_by_key(|(.., event)| Reverse(event.fact.weight()));
-            offered.extend(
-                between
-                    .iter()
-                    .take(OFFERED_MAX)
-                    .map(|(scene, time, event)| (*scene, *time, self.tell(event.id, lang).what)),
-            );
+            between.sort_shared_by_key(|(_, weight, ..)| Reverse(*weight));
+            offered.extend(between.iter().take(OFFERED_MAX).copied());
         }
-        offered.sort_shared_by_key(|(_, time, _)| *time);
-        offered
+        offered.sort_shared_by_key(|(.., event)| event.id);
+        Vec::from_iter(offered.into_iter().map(|(scene, _, kind, event)| OfferedEvent {
+            scene,
+            time: event.at,
+            kind,
+            sentence: self.tell(event.id, lang).what,
+        }))
     }
 
     /// The line of the `say` or `moment` statement whose caption a scene shows.
@@ -152,11 +185,22 @@ pub(crate) fn with_captions_of(run: &Timeline, mut scenes: Scenes) -> Scenes {
     scenes
 }
 
-/// The most important event at the time of a position, of those after the position `shown`.
-fn headline_at(run: &Timeline, shown: usize, position: usize) -> Option<&Event> {
+/// The events at the time of a position, after the position `shown`.
+fn events_at_time(run: &Timeline, shown: usize, position: usize) -> impl Iterator<Item = &Event> {
     let earlier = run.time_at(position).checked_sub(1).map_or(0, |time| run.position_at(time));
-    let first = earlier.max(shown) + 1;
-    tell::headline(&Vec::from_iter((first..=position).flat_map(|at| run.events_at(at))))
+    (earlier.max(shown) + 1..=position).flat_map(|at| run.events_at(at))
+}
+
+fn headline_at(run: &Timeline, shown: usize, position: usize) -> Option<&Event> {
+    tell::headline(&Vec::from_iter(events_at_time(run, shown, position)))
+}
+
+fn request_at(run: &Timeline, position: usize) -> Option<&Event> {
+    events_at_time(run, 0, position).find(|event| is_request(&event.fact))
+}
+
+fn is_request(fact: &Fact) -> bool {
+    matches!(fact, Fact::FetchSent { .. } | Fact::EpochAsked { .. })
 }
 
 fn edited(edit: &MomentEdit, text: &ShotText) -> ShotText {

@@ -31,6 +31,7 @@ pub use comparison::ComparedTakes;
 pub use controls::offered_values;
 #[doc(hidden)]
 pub use division::Division;
+pub use edits::OfferedEvent;
 pub use film::{Film, Frame, Palette, TooManySteps};
 #[doc(hidden)]
 pub use film::{FilmWriter, Layout};

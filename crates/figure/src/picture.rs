@@ -6,6 +6,7 @@ use highwater_diagram::layout::Box4;
 use highwater_diagram::model::Span;
 use highwater_diagram::sketch::travel::Flight;
 use highwater_diagram::{SceneSnapshot, svg};
+use highwater_engine::Fact;
 use highwater_messages::Lang;
 use highwater_scenario::concept::{Concept, Detail};
 use highwater_storyboard::focus::{self, Captions};
@@ -26,7 +27,9 @@ impl Take {
         let moment = self.moment(scene).filter(|_| {
             self.result_scene() != Some(scene) || self.reached_moment(scene, beat).is_some()
         });
-        let since = self.previous_position(position);
+        // A scene about a request shows that request, and not the response before it.
+        let is_request = self.request(scene).is_some() && position == self.scenes()[scene].position;
+        let since = if is_request { position } else { self.previous_position(position) };
         let view = View { position, since, recent: &recent, focus: &self.subject.focus };
         let around_record =
             moment.and_then(|moment| self.storyboard.scene_around(moment, self.which, view));
@@ -167,6 +170,15 @@ fn subject(takes: &[Take]) -> Subject {
     let runs = Vec::from_iter(takes.iter().map(Take::timeline));
     let question = takes.iter().find_map(|take| take.storyboard.result()?.cause.question());
     subject.focus = focus::of(&runs, question);
+    for take in takes {
+        for request in (0..take.scenes().len()).filter_map(|scene| take.request(scene)) {
+            let requests = &mut subject.focus.requests;
+            match request {
+                Fact::EpochAsked { .. } => requests.epoch = true,
+                _ => requests.fetch = true,
+            }
+        }
+    }
     // The engine's captions name single brokers.
     if takes.iter().any(Take::has_engine_captions) {
         subject.focus.replicas = Replicas::Each;

@@ -18,6 +18,8 @@ pub struct MomentId {
 pub enum EditKind {
     /// Gives the time a scene.
     Add,
+    /// Gives a scene to the request that a follower sends at the time.
+    Request,
     /// Replaces the scene's caption, or without one hides the scene.
     Caption,
     /// Opens the figure on the scene.
@@ -27,7 +29,7 @@ pub enum EditKind {
 impl EditKind {
     /// The last word of a statement without a caption.
     pub(crate) fn word(self) -> &'static str {
-        ["add", "hide", "open"][self as usize]
+        ["add", "request", "hide", "open"][self as usize]
     }
 }
 

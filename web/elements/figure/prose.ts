@@ -57,7 +57,8 @@ export function connectProse(): void {
     const figure = figureOf(element, link.isAbove, figures, headings);
     if (!figure) continue;
     const connection = { ...link, figure, item: (link.kind === "scene" ? element.closest("li") : null) ?? element };
-    connection.item.toggleAttribute("data-highwater-item", isStep(connection));
+    // A step with a circled number needs no bullet.
+    if (isStep(connection)) connection.item.dataset.highwaterItem = /^\s*[①-⑳]/.test(connection.item.textContent) ? "numbered" : "";
     connections.set(element, connection);
   }
   markItems();

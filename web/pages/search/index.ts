@@ -80,11 +80,12 @@ export class Index {
     ]);
   }
 
-  /** The entries that share most with a longer text. A repeated word counts each time, and a caption counts as much as a title. */
+  /** The entries that share most with a longer text. A repeated word counts each time. Captions tell a story as a post does, so they count most. */
   related(text: string): Entry[] {
     const found = terms(text.slice(0, QUERY_LENGTH_MAX));
     const boostTerm = (term: string) => found.filter((other) => other === term).length;
-    return this.index.search({ queries: [...new Set(found)] }, { boost: {}, boostTerm }).map(({ id }) => this.entries[id as number]);
+    const options = { boost: { title: 0.5, summary: 0.5, keywords: 0.5 }, bm25: { k: 3, b: 0.7, d: 0 }, boostTerm };
+    return this.index.search({ queries: [...new Set(found)] }, options).map(({ id }) => this.entries[id as number]);
   }
 
   search(query: string): Result[] {

@@ -41,7 +41,7 @@ export const SYNONYMS: Record<string, string> = {
   cooperative: "협력적, 코퍼러티브",
   coordinator: "코디네이터",
   cost: "bill, expensive, 비용, 요금",
-  crash: "die, dying, dead, kill, 비정상 종료, 강제 종료, 크래시, 크래쉬, 죽-, 뻗-, 터지-, 터져-",
+  crash: "die, dying, dead, kill, unclean shutdown, 비정상 종료, 강제 종료, 크래시, 크래쉬, 죽-, 뻗-, 터지-, 터져-",
   data: "데이터",
   db: "database, 데이터베이스, 디비",
   default: "기본값, 디폴트",

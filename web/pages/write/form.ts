@@ -71,7 +71,9 @@ export class FigureForm {
     this.opening.addEventListener("change", () => this.edit(this.scenes, ({ side }) => ({ open: { side, scene: this.opening.selectedIndex } })));
     this.events.addEventListener("change", () => {
       const event = this.shown?.form.events[this.events.selectedIndex - 1];
-      if (event) this.edit(this.scenes, ({ side }) => ({ add: { side, time: event.time } }), event.scene + 1);
+      if (!event) return;
+      const { time, isRequest, scene } = event;
+      this.edit(this.scenes, ({ side }) => (isRequest ? { request: { side, time } } : { add: { side, time } }), scene + 1);
     });
   }
 

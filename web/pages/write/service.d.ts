@@ -40,6 +40,7 @@ declare module "wasm:editor" {
     | { caption: { side: number; scene: number; text: string } }
     | { hide: { side: number; scene: number } }
     | { add: { side: number; time: number } }
+    | { request: { side: number; time: number } }
     | { open: { side: number; scene: number } };
 
   export interface Names {
@@ -58,7 +59,7 @@ declare module "wasm:editor" {
     scenes: string[];
     hasResult: boolean;
     opening: number;
-    events: { scene: number; time: number; label: string }[];
+    events: { scene: number; time: number; isRequest: boolean; label: string }[];
   }
 
   export function tokens(text: string): (TextRange & { category: string })[];

@@ -119,6 +119,7 @@ test("steps with circled numbers keep their scenes when the form adds one, and t
   await saved.locator(".dots[aria-label^='Scene 3 of 8']").waitFor();
   await saved.locator("[aria-pressed=true]", { hasText: "Kafka 0.11" }).waitFor();
   await saved.locator("highwater-figure", { hasText: "The record stays" }).waitFor();
+  assert.equal(await saved.getByRole("listitem").last().evaluate((item) => getComputedStyle(item).listStyleType), "none");
   // The second press comes after the reader has selected the other side.
   for (let press = 0; press < 2; press += 1) {
     await saved.getByRole("listitem").last().click({ position: { x: 2, y: 8 } });

@@ -3,7 +3,7 @@
 use expect_test::expect;
 use highwater_diagram::sketch::PictureSize;
 use highwater_editor::{
-    Document, FigureEdit, Form, Names, edit_figure, rename, without_skipped_questions,
+    Document, FigureEdit, Form, FormEvent, Names, edit_figure, rename, without_skipped_questions,
 };
 use highwater_figure::Figure;
 use highwater_messages::Lang::{self, En, Ko};
@@ -153,11 +153,43 @@ fn a_scene_at_the_response_to_an_epoch_request_shows_that_response() {
     let events = Form::of(&text, Some(1), true, En).unwrap().events;
     let response = events.iter().find(|event| event.label.contains("epoch 5 ends")).unwrap();
     let added = edit_figure(&text, &FigureEdit::Add { side: 1, time: response.time }).unwrap();
-    let mut figure = Figure::parse(&added, Settings::NONE).unwrap();
-    figure.choose(1);
-    let end = (response.scene, figure.beat_count(response.scene));
-    let svg = figure.picture(end, PictureSize { width: 768, height: 262 }, false, En);
+    let svg = picture(&added, 1, response.scene);
     assert!(svg.contains("2 (in flight)") && !svg.contains("no response yet"), "{svg}");
+}
+
+/// The picture at the end of a scene.
+fn picture(text: &str, side: usize, scene: usize) -> String {
+    let mut figure = Figure::parse(text, Settings::NONE).unwrap();
+    figure.choose(side);
+    let end = (scene, figure.beat_count(scene));
+    figure.picture(end, PictureSize { width: 768, height: 262 }, false, En)
+}
+
+#[test]
+fn a_request_gets_a_scene_that_shows_it_without_its_response() {
+    for (slug, side, sentence, request) in [
+        ("hw-timeline-100", 0, "Broker 1 sent a Fetch", "101"),
+        ("kip101-loss", 1, "asked broker 1 where epoch 5 ends", "epoch 5"),
+        ("why-commit", 0, "sent a Fetch", "Fetch"),
+    ] {
+        let text = without_skipped_questions(&library::text(slug).unwrap(), En);
+        let offered = |text: &str| Form::of(text, Some(side), true, En).unwrap();
+        let before = offered(&text);
+        let is_wanted = |event: &&FormEvent| event.scene >= 3 && event.label.contains(sentence);
+        let event = before.events.iter().find(is_wanted).expect(slug);
+        assert!(event.is_request);
+        let added = edit_figure(&text, &FigureEdit::Request { side, time: event.time }).unwrap();
+        let mut after = offered(&added);
+        assert!(after.events.iter().all(|other| other.label != event.label), "{slug}");
+        assert!(event.label.ends_with(&after.scenes.remove(event.scene)), "{added}");
+        assert_eq!(after.scenes, before.scenes);
+        let svg = picture(&added, side, event.scene);
+        assert!(svg.contains(request) && svg.contains("no response yet"), "{slug}: {svg}");
+        assert_eq!(Document::new(&added).check(En).diagnostics, []);
+    }
+    let text = format!("{}moment 1ms nth=9 request\n", library::text("acks-min-isr").unwrap());
+    let scenes = |text: &str| form(text, En).scenes;
+    assert_eq!(scenes(&text), scenes(&library::text("acks-min-isr").unwrap()));
 }
 
 #[test]

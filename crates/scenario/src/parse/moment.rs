@@ -19,9 +19,9 @@ pub(super) fn read(mut cursor: Cursor<'_>, edits: &mut Vec<MomentEdit>) -> Parse
         id.nth = cursor.number(1, MOST_LINES)?;
     }
     let mut text = Text::default();
-    let [add, hide, open] =
-        [EditKind::Add, EditKind::Caption, EditKind::Open].map(|kind| (kind.word(), Some(kind)));
-    let kind = cursor.choice(&[("say", None), hide, add, open])?;
+    let kinds = [EditKind::Add, EditKind::Request, EditKind::Caption, EditKind::Open];
+    let [add, request, hide, open] = kinds.map(|kind| (kind.word(), Some(kind)));
+    let kind = cursor.choice(&[("say", None), hide, add, request, open])?;
     if kind.is_none() {
         let (language, words) = super::text::read(&mut cursor)?;
         text.set(language, words);

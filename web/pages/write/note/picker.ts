@@ -14,7 +14,7 @@ export interface Library {
   texts: Record<string, string>;
 }
 
-const SUGGESTIONS_MAX = 4;
+const SUGGESTIONS_MAX = 6;
 
 let index: Promise<Index> | undefined;
 

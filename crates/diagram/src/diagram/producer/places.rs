@@ -2,7 +2,8 @@
 //!
 //! Records stand in the order of writing. Each is above its offset, or above the log end until it has one, and moves to the
 //! right if an earlier record has that column. Above a ruler of offsets, they stand in the order of their offsets, and a record
-//! that failed without one, or whose offset another record has taken, stands last, unless it was acknowledged.
+//! that failed without one stands last. One whose offset another record has taken is drawn only while the producer holds it, or
+//! while the sentence names it.
 //! A script leaves out a record that would stand above another one.
 
 use highwater_messages::traffic_number;
@@ -64,9 +65,19 @@ pub(super) fn is_replaced(diagram: &Diagram<'_>, write: &WriteView) -> bool {
     cells.any(|cell| Some(cell.offset) == write.offset && cell.name != write.name)
 }
 
+/// Whether another record has taken the offset of one that the producer will not send again.
+fn is_superseded(diagram: &Diagram<'_>, write: &WriteView) -> bool {
+    (write.is_lost || !write.state.is_held()) && is_replaced(diagram, write)
+}
+
 /// A lost record that the sentence names stands above its offset, in place of the one that has that offset now.
 fn is_named_loss(diagram: &Diagram<'_>, write: &WriteView) -> bool {
-    !diagram.is_compact && write.is_lost && diagram.marks(write)
+    !diagram.is_compact && diagram.marks(write) && (write.is_lost || is_superseded(diagram, write))
+}
+
+/// Whether only the producer's status names a record. Past the log's end, it would seem to have the next offset.
+pub(super) fn is_overtaken(diagram: &Diagram<'_>, write: &WriteView) -> bool {
+    !diagram.is_compact && is_superseded(diagram, write) && !diagram.marks(write)
 }
 
 /// The records for the first `count` columns, in the order of writing.
@@ -80,10 +91,7 @@ fn choose<'a>(
     let is_named_loss = |write: &WriteView| is_named_loss(diagram, write);
     let in_partition = || writes.records.iter().filter(|write| write.partition == column.partition);
     let taken = in_partition().find(|write| is_named_loss(write)).and_then(|write| write.offset);
-    // The producer's status names such a loss. In the last place, it would seem to have been written last.
-    let is_overtaken = |it: &WriteView| {
-        !diagram.is_compact && it.is_lost && !is_named_loss(it) && is_replaced(diagram, it)
-    };
+    let is_overtaken = |write: &WriteView| is_overtaken(diagram, write);
     let has_place = |it: &&WriteView| {
         (taken.is_none() || it.offset != taken || is_named_loss(it)) && !is_overtaken(it)
     };

@@ -6,6 +6,7 @@ use highwater_messages::status::retrying;
 use highwater_messages::{Label, Lang, capacity, caption, marks, result};
 use highwater_protocol::produce::Acks;
 
+use super::places;
 use crate::diagram::Diagram;
 use crate::diagram::text::{Line, text_width};
 use crate::draw::Style;
@@ -181,7 +182,18 @@ pub(super) fn notes(diagram: &Diagram<'_>, writes: &Writes) -> Vec<Status> {
         };
         notes.push(Status { wordings, tone: Style::Bad });
     }
-    // After a note about a loss, they would seem to belong to the lost record.
+    let is_undrawn_failure = |write: &&WriteView| {
+        write.state.has_failed()
+            && places::is_overtaken(diagram, write)
+            && subject(diagram, writes).is_some_and(|subject| subject.id != write.id)
+    };
+    let failure = writes.records.iter().rfind(is_undrawn_failure).map(|write| {
+        let words = state_words(write.state, lang).into_iter();
+        let wordings = words.map(|word| format!("{} {word}", write.name)).collect();
+        Status { wordings, tone: Style::Stalled }
+    });
+    notes.extend(failure);
+    // After a note about another record, they would seem to belong to that one.
     let write = subject(diagram, writes).filter(|write| notes.is_empty() || write.is_lost);
     if let Some(write) = write.filter(|_| shows_write_details(diagram)) {
         notes.extend(write.error.map(|name| Status::new(name.to_owned(), Style::Stalled)));
