@@ -126,7 +126,7 @@ test("a paragraph of a post finds its figure among the first four suggestions", 
   for (const [figure, paragraph] of [
     ["too-many-consumers", "We had a topic with six partitions and scaled the service to ten pods. Four pods did nothing, because a partition goes to only one consumer of a group."],
     ["ack-lost", "The broker stored the batch, but its response never reached the producer. The producer timed out and retried, so the order appeared twice."],
-    ["last-replica-standing", "Only the leader was left in the ISR when it had an unclean shutdown. It came back without the committed record, was elected, and the followers truncated their copies."],
+    ["last-replica-standing", "The last replica in the ISR lost committed data in a power failure. It was elected again after its restart, and the followers truncated the last copies."],
     ["polled-too-late", "Processing a batch took longer than max.poll.interval.ms, so the consumer was kicked out of the group and its commit failed."],
   ]) {
     assert.ok(index.related(paragraph).slice(0, 4).some((entry) => nameOf({ entry }) === figure), figure);

@@ -151,7 +151,8 @@ fn a_crash_at_the_time_of_a_scene_gets_its_own() {
 fn a_scene_at_the_response_to_an_epoch_request_shows_that_response() {
     let text = library::text("kip101-loss").unwrap();
     let events = Form::of(&text, Some(1), true, En).unwrap().events;
-    let response = events.iter().find(|event| event.label.contains("epoch 5 ends")).unwrap();
+    let response =
+        events.iter().find(|it| !it.is_request && it.label.contains("epoch 5 ends")).unwrap();
     let added = edit_figure(&text, &FigureEdit::Add { side: 1, time: response.time }).unwrap();
     let svg = picture(&added, 1, response.scene);
     assert!(svg.contains("2 (in flight)") && !svg.contains("no response yet"), "{svg}");
@@ -190,6 +191,13 @@ fn a_request_gets_a_scene_that_shows_it_without_its_response() {
     let text = format!("{}moment 1ms nth=9 request\n", library::text("acks-min-isr").unwrap());
     let scenes = |text: &str| form(text, En).scenes;
     assert_eq!(scenes(&text), scenes(&library::text("acks-min-isr").unwrap()));
+}
+
+#[test]
+fn a_record_whose_offset_was_taken_is_named_and_not_drawn_past_the_log() {
+    let svg = picture(&library::text("epoch-stamping").unwrap(), 1, 2);
+    assert_eq!(svg.matches("d-slide producer").count(), 1, "{svg}");
+    assert!(svg.contains(">x unknown<"), "{svg}");
 }
 
 #[test]

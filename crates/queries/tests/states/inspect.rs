@@ -364,8 +364,8 @@ fn the_cluster_reads_well() {
         scenario last-replica-standing
         title ko "마지막까지 남은 리더를 믿어도 될까"
         title en "Can you trust the last replica standing?"
-        about ko "ack는 디스크에 썼다는 뜻이 아닙니다. 혼자 남은 리더의 전원이 나가면 레코드가 유실될 수 있습니다. ELR이 없으면 그 리더가 다시 뽑히고, ELR이 있으면 레코드를 가진 팔로워를 기다립니다."
-        about en "An ack doesn't mean that a record is on disk. A leader that is left alone can lose it in a power failure. Without ELR that leader is elected again; with ELR the partition waits for a follower that has the record."
+        about ko "ack는 디스크에 썼다는 뜻이 아닙니다. ISR에 마지막으로 남은 리더의 전원이 나가면 커밋된 레코드가 유실될 수 있습니다. ELR이 없으면 그 리더가 재시작해 다시 뽑히고, 팔로워는 마지막으로 남은 그 레코드를 잘라냅니다. ELR이 있으면 레코드를 가진 팔로워를 기다립니다."
+        about en "An ack doesn't mean that a record is on disk. The last replica in the ISR can lose committed records in a power failure. Without ELR it restarts and is elected again, and its followers truncate the last copies. With ELR the partition waits for a follower that has the record."
 
         cluster brokers=3 generation=elr
         topic orders partitions=1 rf=3 min.insync.replicas=2 unclean.leader.election.enable=false
