@@ -22,6 +22,8 @@ pub struct Form {
     /// Whether the last scene is the result, on which a figure can't open.
     pub has_result: bool,
     pub opening: usize,
+    /// Whether the leader epoch also rises without an election.
+    pub has_extra_epochs: bool,
     pub events: Vec<FormEvent>,
 }
 
@@ -53,6 +55,7 @@ impl Form {
             scenes: (0..count).map(|scene| take.text(scene, lang)).collect(),
             has_result: take.moment_id(count - 1).is_none(),
             opening: take.opening_scene(),
+            has_extra_epochs: take.has_extra_epochs(),
             events: Vec::from_iter(events.into_iter().map(|event| FormEvent {
                 scene: event.scene,
                 time: event.time,

@@ -24,7 +24,7 @@ const WITH_OTHER_NAMES: [&str; 7] =
 pub struct Names {
     /// In the order of their ids. A broker without a name has its id here.
     pub brokers: Vec<String>,
-    /// The batches, in the order of the text.
+    /// The batches, in the order of the text. Those that only fill the log come last, so that another first offset moves no other.
     pub records: Vec<String>,
     /// The first topic.
     pub topic: String,
@@ -51,13 +51,16 @@ impl Names {
 /// Each batch's name, and whether it has several records.
 fn batches(lines: &Lines) -> Vec<(String, bool)> {
     let mut all = Vec::<(String, bool)>::new();
-    for line in &lines.0 {
+    let fills_log =
+        |line: &Line| line.word(0) == "preload" && !["", "1"].contains(&line.value_of("records"));
+    let (fillers, others): (Vec<_>, Vec<_>) = lines.0.iter().partition(|line| fills_log(line));
+    for line in others.into_iter().chain(fillers) {
         let is_count = |word: &str| {
             word.strip_prefix('x').is_some_and(|it| it.parse::<u32>().is_ok_and(|count| count > 1))
         };
         let batch = match line.word(0) {
             "produce" | "publish" => (line.word(1), line.words().skip(2).any(is_count)),
-            "preload" => (line.value_of("name"), !["", "1"].contains(&line.value_of("records"))),
+            "preload" => (line.value_of("name"), fills_log(line)),
             _ => continue,
         };
         all.extend(

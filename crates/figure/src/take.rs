@@ -10,7 +10,7 @@ use highwater_diagram::focus::Replicas;
 use highwater_diagram::model::Span;
 use highwater_diagram::{Scene as View, View as Look, course};
 use highwater_engine::event::{Event, Fact, HighWatermarkCause};
-use highwater_engine::{Category, EventId};
+use highwater_engine::{Category, Cluster, EventId, PartitionId};
 use highwater_messages::{Lang, Sentence, figure, moments};
 use highwater_protocol::sorting::SharedSort;
 use highwater_scenario::Settings;
@@ -202,6 +202,19 @@ impl Take {
         let scene = first_with_records(self.timeline(), self.scenes.iter().map(|it| it.position));
         // A figure must not open on its outcome.
         if scene + 1 == self.scenes.len() || self.scenes[scene].is_loss { 0 } else { scene }
+    }
+
+    /// Whether the first partition's leader epoch rises more often than a leader is elected.
+    #[must_use]
+    pub fn has_extra_epochs(&self) -> bool {
+        let (run, partition) = (self.timeline(), PartitionId(0));
+        let epoch = |state: &Cluster| state.acting_leader(partition)?.leader_epoch;
+        let facts = run.events().map(|event| &event.fact);
+        let elections = facts.filter(|fact| {
+            matches!(fact, Fact::LeaderElected { .. }) && fact.partition() == Some(partition)
+        });
+        let epochs = epoch(&run.state_at(0)).zip(epoch(run.last()));
+        epochs.is_some_and(|(first, last)| first.0 as usize + elections.count() < last.0 as usize)
     }
 
     /// Whether the script came to its end.

@@ -115,10 +115,10 @@ export class FigureElement extends HTMLElement implements HighwaterFigure {
     return this.playback?.textSide === this.outline?.side;
   }
 
-  /** The distance from the top of the figure to the end of its picture. */
-  get pictureEnd(): number {
-    const picture = this.playback?.picture.root;
-    return picture ? picture.offsetTop + picture.offsetHeight : this.offsetHeight;
+  /** The distances from the top of the figure to the ends of its picture and its caption. */
+  get partEnds(): number[] {
+    const parts = this.shadowRoot?.querySelectorAll<HTMLElement>(".picture, .say") ?? [];
+    return [...parts].map((part) => part.offsetTop + part.offsetHeight);
   }
 
   get loading(): boolean {

@@ -8,8 +8,8 @@ import css from "./prose.css";
 
 /** So much of a list stays visible beside the figure when that arrives or leaves. */
 const LIST_ROOM_PX = 80;
-/** A higher figure stays in view only down to its picture. The list says what its caption would. */
-const HEIGHT_SHARE_MAX = 0.6;
+/** A higher figure stays in view only down to its caption, or else its picture. */
+const HEIGHT_SHARE_MAX = 0.65;
 
 interface Connection extends FigureLink {
   figure: FigureElement;
@@ -82,7 +82,8 @@ function pinFigures(): void {
 function pin(figure: FigureElement, items: HTMLElement[]): void {
   const host = hostOf(figure);
   const [box, first, last] = [host, items[0], items[items.length - 1]].map((part) => part.getBoundingClientRect());
-  const visible = box.height <= HEIGHT_SHARE_MAX * innerHeight ? box.height : Math.min(figure.pictureEnd, HEIGHT_SHARE_MAX * innerHeight);
+  const room = HEIGHT_SHARE_MAX * innerHeight;
+  const visible = [...figure.partEnds, box.height].filter((end) => end <= room).at(-1) ?? room;
   const isAbove = precedes(host, items[items.length - 1]);
   const header = parseFloat(getComputedStyle(document.documentElement).scrollPaddingTop) || 0;
   const offset = isAbove ? Math.min(header, last.bottom - LIST_ROOM_PX - visible) : Math.min(visible, innerHeight - first.top - LIST_ROOM_PX) - box.height;

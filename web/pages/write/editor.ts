@@ -148,13 +148,13 @@ export class Editor {
     this.flush();
   }
 
-  /** Inserts a Markdown block after the cursor's line, or after the code block or the drawn box that the cursor is in. At the very start, it appends. */
-  insertBlock(block: string): void {
+  /** Inserts a Markdown block after the cursor's line, or after the code block that the cursor is in. `endOf` can name a later line. At the very start, it appends. */
+  insertBlock(block: string, endOf = (_: string[], index: number) => index): void {
     const { doc, selection } = this.view.state;
     const cursor = Math.max(selection.main.head || doc.length, frontMatterOf(this.text).length);
     const fences = [...this.text.matchAll(FENCED_BLOCK)].map(({ index, 0: fence }) => ({ from: index, to: index + fence.length }));
-    let end = doc.lineAt(fences.find(({ from, to }) => from <= cursor && cursor <= to)?.to ?? cursor);
-    while (end.number < doc.lines && /^[│└]/.test(doc.line(end.number + 1).text)) end = doc.line(end.number + 1);
+    const fence = fences.find(({ from, to }) => from <= cursor && cursor <= to);
+    const end = fence ? doc.lineAt(fence.to) : doc.line(endOf(this.text.split("\n"), doc.lineAt(cursor).number - 1) + 1);
     const insert = `${end.length > 0 ? "\n" : ""}${doc.length > 0 ? "\n" : ""}${block}\n`;
     this.view.dispatch({ changes: { from: end.to, insert }, selection: { anchor: end.to + insert.length }, scrollIntoView: true });
     this.focus();

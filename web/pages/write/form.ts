@@ -42,7 +42,7 @@ export class FigureForm {
   private readonly epoch = element("input", { name: "epoch", type: "number", min: "0", max: "1000" });
   private readonly epochField = field(messages.leaderEpoch, this.epoch);
   /** Says how Kafka counts, which a note often does otherwise. */
-  readonly offsetHint = element("p", { class: "hint" });
+  readonly countingHint = element("p", { class: "hint" });
   private readonly names = element("details", { class: "names", open: "" }, element("summary", {}, messages.names));
   private readonly side = element("select", { name: "side" });
   private readonly sideField = field(messages.openingSide, this.side);
@@ -58,7 +58,7 @@ export class FigureForm {
   /** `flush` calls `show` if the text has been typed in since. */
   constructor(flush: () => void) {
     for (const type of ["pointerdown", "focusin"]) this.root.addEventListener(type, flush);
-    this.names.append(element("div", { class: "fields" }, field(messages.editTitle, this.title), this.brokers, this.records, field(messages.topicName, this.topic), this.offsetField, this.epochField), this.offsetHint);
+    this.names.append(element("div", { class: "fields" }, field(messages.editTitle, this.title), this.brokers, this.records, field(messages.topicName, this.topic), this.offsetField, this.epochField), this.countingHint);
     this.scenes.append(element("div", { class: "fields" }, this.sideField, field(messages.openingScene, this.opening), field(messages.addScene, this.events)));
     this.controls.append(...this.boxes.map((box) => element("label", {}, box, CONTROL_NAMES[box.value])));
     this.names.addEventListener("change", ({ target }) => {
@@ -116,7 +116,7 @@ export class FigureForm {
     })));
   }
 
-  private showNames({ title, names: { brokers, records, topic, firstOffset, epoch } }: Form): void {
+  private showNames({ title, hasExtraEpochs, names: { brokers, records, topic, firstOffset, epoch } }: Form): void {
     this.title.value = title;
     for (const [group, names] of [[this.brokers, brokers], [this.records, records]] as const) {
       // The fields stay, so that Tab leads on from one whose change has just been applied.
@@ -131,7 +131,8 @@ export class FigureForm {
     this.offsetField.hidden = firstOffset === undefined;
     this.epoch.value = String(epoch ?? "");
     this.epochField.hidden = epoch === undefined;
-    this.offsetHint.textContent = firstOffset ? format(messages.offsetHint, { last: firstOffset - 1, next: firstOffset, later: firstOffset + 1 }) : "";
+    const offsets = firstOffset ? format(messages.offsetHint, { last: firstOffset - 1, next: firstOffset, later: firstOffset + 1 }) : "";
+    this.countingHint.textContent = `${offsets} ${hasExtraEpochs ? messages.epochHint : ""}`.trim();
   }
 
   private rename(changed: HTMLInputElement): void {

@@ -59,6 +59,7 @@ declare module "wasm:editor" {
     scenes: string[];
     hasResult: boolean;
     opening: number;
+    hasExtraEpochs: boolean;
     events: { scene: number; time: number; isRequest: boolean; label: string }[];
   }
 

@@ -20,6 +20,8 @@ test("a pasted post gets a suggested figure, its names and its steps, and plays 
   assert.deepEqual(await page.evaluate(() => Object.keys(localStorage).filter((key) => key.includes("draft"))), []);
   await page.getByTestId("start-post").click();
   await page.keyboard.insertText(POST);
+  // The figure belongs after the last step, wherever the cursor is among them.
+  await page.locator(".cm-line", { hasText: LIST[0].slice(3) }).click();
   await page.getByTestId("insert-figure").click();
   await page.getByRole("heading", { name: "For the paragraph" }).waitFor();
   const card = page.locator(".figure-card:nth-of-type(-n + 4)", { hasText: "hw-timeline-100" });
@@ -28,7 +30,7 @@ test("a pasted post gets a suggested figure, its names and its steps, and plays 
   await card.getByRole("button", { name: "Insert", exact: true }).click();
   assert.match(await written(page), /```hw\nscenario hw-timeline-100\n```\n$/);
 
-  for (const [label, value] of [["Brokers 1", "A"], ["Brokers 2", "B"], ["Records 2", "X"]]) {
+  for (const [label, value] of [["Brokers 1", "A"], ["Brokers 2", "B"], ["Records 1", "X"]]) {
     await page.getByLabel(label).fill(value);
     await page.keyboard.press("Tab");
   }
@@ -63,7 +65,7 @@ test("a list drives a library figure without the module, from above and below, a
     const script = `<script src="${new URL("figure.js", page.url()).href}" defer></script>`;
     const post = await publish(t, page, `<html lang="en">${script}${new MarkdownIt({ html: true }).render(parts.join("\n\n"))}`);
     await followList(post, "0");
-    const isInView = () => post.locator(".picture").evaluate(async (picture) => {
+    const isInView = (part = ".picture") => post.locator(part).evaluate(async (picture) => {
       await new Promise((resolve) => requestAnimationFrame(() => requestAnimationFrame(resolve)));
       const { top, bottom } = picture.getBoundingClientRect();
       return top >= 0 && bottom <= innerHeight + 1;
@@ -73,6 +75,9 @@ test("a list drives a library figure without the module, from above and below, a
     assert.equal(await isInView(), true, "a press on a step in the lower half of the screen");
     await post.locator("li").nth(1).evaluate((item) => item.scrollIntoView());
     assert.equal(await isInView(), true);
+    await post.setViewportSize({ width: 390, height: 844 });
+    await post.locator("li").nth(1).evaluate((item) => item.click());
+    assert.equal(await isInView(".say"), true, "a higher screen also has room for the caption");
     for (const end of [0, 99_999]) {
       await post.evaluate((top) => scrollTo(0, top), end);
       assert.equal(await isInView(), false);
@@ -153,7 +158,7 @@ test("steps in a drawn box become a list, a name with a space is linked, and a p
   await page.getByTestId("insert-figure").click();
   await page.locator(".choice", { hasText: "hw-timeline-100" }).click();
   assert.match(await written(page), /┘\n\n```hw/);
-  await page.getByLabel("Records 2").fill("my record");
+  await page.getByLabel("Records 1").fill("my record");
   await page.keyboard.press("Tab");
   await page.getByText("Connect to the text").click();
   for (const [index, step] of ["①", "②", "③"].entries()) await page.getByLabel(step).selectOption(String(index + 2));

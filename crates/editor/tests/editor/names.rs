@@ -30,7 +30,7 @@ fn captions_follow_the_names_and_the_first_offset() {
         epoch: Some(0),
     };
     let edited = rename(&text, &new, En).unwrap();
-    assert_eq!(Names::of(&edited).unwrap(), Names { records: words("old W 주문"), ..new });
+    assert_eq!(Names::of(&edited).unwrap(), Names { records: words("W 주문 old"), ..new });
     expect![[r#"
         A producer is about to write 주문 with acks=all. Broker 서울 is the leader, and broker A is the follower.
         Both replicas have 주문, and there is no ack yet. The leader will know only when the follower fetches again.
@@ -48,7 +48,7 @@ fn captions_follow_the_names_and_the_first_offset() {
 
     let restored = rename(
         &edited,
-        &Names { records: [words("old"), old.records.clone()].concat(), ..old },
+        &Names { records: [old.records.clone(), words("old")].concat(), ..old },
         En,
     )
     .unwrap();
@@ -97,6 +97,13 @@ fn statements_and_captions_follow_the_leader_epoch() {
         with_epoch(Some(7)).unwrap().contains("a epoch=5\npreload t-0 name=b epoch=7 records=3")
     );
     assert!(with_epoch(Some(1)).unwrap_err().contains("at least 2"));
+}
+
+#[test]
+fn the_form_knows_an_epoch_that_rises_without_another_leader() {
+    let has_extra_epochs = |slug| form(&library::text(slug).unwrap(), En).has_extra_epochs;
+    assert!(["last-replica-standing", "rolling-restart-two"].into_iter().all(has_extra_epochs));
+    assert!(!["epoch-stamping", "hw-timeline-100"].into_iter().any(has_extra_epochs));
 }
 
 #[test]

@@ -27,8 +27,8 @@ export class BlockForm {
     this.root = this.form.root;
     const linkNames = button(messages.linkNames, () => this.editLines((lines, block, { names }) => withNameLinks(lines, block, names)));
     this.root.append(element("details", { class: "prose" }, element("summary", {}, messages.prose), this.hint, this.items, linkNames));
-    const { offsetHint } = this.form;
-    offsetHint.after(button(messages.addHint, () => this.editLines((lines, block) => withRemark(lines, block, offsetHint.textContent))));
+    const { countingHint } = this.form;
+    countingHint.after(button(messages.addHint, () => this.editLines((lines, block) => withRemark(lines, block, countingHint.textContent))));
     this.root.hidden = true;
   }
 

@@ -101,13 +101,23 @@ export function paragraphAt(lines: string[], index: number): number[] {
   return indices.filter((line, place) => line + place === indices[0]).reverse();
 }
 
+/** The last line of the steps that a line introduces or is among, or else that line. */
+export function lastStepLine(lines: string[], index: number): number {
+  const isStep = (line = "") => line.trim() !== "" && [ITEM, CIRCLED_STEP, CONTINUATION].some((pattern) => pattern.test(line));
+  // A subtitle can stand between two numbered steps.
+  const isSubtitle = (place: number) => isStep(lines[place - 1]) && !BOUNDARY.test(lines[place]) && /^(?!1[.)])\d+[.)] /.test(lines[place + 1] ?? "");
+  let last = index;
+  while (isStep(lines[last + 1]) || isSubtitle(last + 1)) last += 1;
+  return last;
+}
+
 /** The lines with a link on each broker and record that the paragraph and the list of a block name. */
 export function withNameLinks(lines: string[], block: Block, { brokers, records }: Names): string[] {
   // The form writes a space in a name as `_`.
   const anyOf = (names: string[]) => names.map((name) => name.replaceAll(".", "\\.").replaceAll("_", "[_ ]")).join("|") || "(?!)";
-  // A number needs its noun, and a single small letter or `A` before a word is usually no name.
+  // A number needs its noun, and a single small letter or `A` before an English word is usually no name.
   const bare = anyOf(brokers.filter((name) => !/^(\d+|[a-z])$/.test(name)));
-  const names = `(?:[Bb]roker|[Ll]eader|[Ff]ollower|브로커|리더|팔로워) (${anyOf(brokers)})|(?<!onsumer |컨슈머 )(?!A [a-z])(?:(${bare})|(${anyOf(records.filter((name) => !/^[a-z]$/.test(name)))}))`;
+  const names = `(?:[Bb]roker|[Ll]eader|[Ff]ollower|브로커|리더|팔로워) (${anyOf(brokers)})|(?<!onsumer |컨슈머 )(?!A [a-z])(?:(${bare})|(?![a-z]\\b(?! ?[가-힣]))(${anyOf(records)}))`;
   const pattern = new RegExp(`\`[^\`]*\`|\\[[^\\]]*\\]\\([^)]*\\)|<[^>]*>|\\w+://\\S+|(?<![\\w-])(?:${names})(?![\\w-]|대|개)`, "g");
   const items = listOf(lines, block).map(({ index }) => index);
   const withoutRemarks = lines.map((line) => (line.startsWith("> ") ? "" : line));

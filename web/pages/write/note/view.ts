@@ -26,7 +26,7 @@ import { withinBlocks } from "./language.ts";
 import { lang, messages } from "./messages.ts";
 import { type Library, pickFigure } from "./picker.ts";
 import { NotePreview, type Place } from "./preview.ts";
-import { lastLineOf, paragraphAt } from "./prose.ts";
+import { lastLineOf, lastStepLine, paragraphAt } from "./prose.ts";
 import { openPublishDialog } from "./publish.ts";
 import { toReport } from "./report.ts";
 
@@ -133,7 +133,7 @@ export class NoteView {
   private get paragraph(): string {
     const { text, cursorLine } = this.page.editor;
     const lines = text.split("\n");
-    return paragraphAt(lines, cursorLine - 1).map((index) => lines[index]).join("\n");
+    return paragraphAt(lines, lastStepLine(lines, cursorLine - 1)).map((index) => lines[index]).join("\n");
   }
 
   /** Files supply the images that the note lacks. Other images are inserted at the cursor, unless they came with a folder or a note. */
@@ -238,7 +238,7 @@ export class NoteView {
   }
 
   private insertFigure(name: string): void {
-    this.page.editor.insertBlock(fenced("hw", `scenario ${name}`).trimEnd());
+    this.page.editor.insertBlock(fenced("hw", `scenario ${name}`).trimEnd(), lastStepLine);
     this.page.editor.flush();
   }
 
