@@ -7,8 +7,8 @@ use highwater_assessment::mistakes;
 use highwater_messages::prose::{Word, replace_words};
 use highwater_messages::{Lang, author};
 use highwater_scenario::model::Scenario;
-use highwater_scenario::parse::is_control;
 use highwater_scenario::parse::syntax::Category;
+use highwater_scenario::parse::{is_control, is_record_name};
 use serde::{Deserialize, Serialize};
 
 use crate::Document;
@@ -89,6 +89,9 @@ pub fn rename(text: &str, new: &Names, lang: Lang) -> Result<String, String> {
                 return Err(author::repeated_name(lang, name));
             }
         }
+    }
+    if let Some(name) = new.records.iter().find(|name| !is_record_name(name)) {
+        return Err(author::invalid_name(lang, name));
     }
     let mut edited = with_names(text, &old, new);
     let change = |old: Option<u32>, new| old.zip(new).filter(|(from, to)| from != to);

@@ -113,7 +113,13 @@ fn a_name_or_an_offset_that_does_not_fit_changes_nothing() {
     let refusal = |names: Names| rename(&text, &names, En).unwrap_err();
     assert!(refusal(Names { brokers: words("A A"), ..old.clone() }).contains("used twice"));
     assert!(refusal(Names { topic: "t rf=1\n".into(), ..old.clone() }).contains("can't be a name"));
-    assert!(refusal(Names { records: words("1 2"), ..old.clone() }).contains("`1`"));
+    assert!(
+        refusal(Names { records: words("m 100번"), ..old.clone() })
+            .starts_with("“100번” can't be a name")
+    );
+    assert!(
+        refusal(Names { records: words("1 2"), ..old.clone() }).contains("begins with a letter")
+    );
     assert!(refusal(Names { first_offset: Some(0), ..old }).contains("at least 1"));
     let text = library::text("checkpoint-reading").unwrap();
     let names = Names { first_offset: Some(100), ..Names::of(&text).unwrap() };

@@ -328,15 +328,20 @@ fn check_preload_size(
 /// A new record's name.
 pub(crate) fn record_name<'t>(cursor: &mut Cursor<'t>) -> Parsed<Spot<'t>> {
     let spot = cursor.word(Kind::RecordName)?;
-    // What is not ASCII counts as a letter: telling which of it is one takes tables.
-    let letter = |c: char| c.is_ascii_alphabetic() || !c.is_ascii();
-    let begins = spot.text.chars().next().is_some_and(letter);
-    let letter = |c: char| letter(c) || c.is_ascii_digit() || matches!(c, '_' | '-');
-    let fits = spot.text.chars().count() <= MOST_LETTERS;
-    if begins && fits && spot.text.chars().all(letter) {
+    if is_record_name(spot.text) {
         return Ok(spot);
     }
     Err(super::setup::wrong(cursor, spot, Kind::RecordName))
+}
+
+/// Whether a record can have this name.
+#[must_use]
+pub fn is_record_name(text: &str) -> bool {
+    // What is not ASCII counts as a letter: telling which of it is one takes tables.
+    let letter = |c: char| c.is_ascii_alphabetic() || !c.is_ascii();
+    let begins = text.chars().next().is_some_and(letter);
+    let letter = |c: char| letter(c) || c.is_ascii_digit() || matches!(c, '_' | '-');
+    begins && text.chars().count() <= MOST_LETTERS && text.chars().all(letter)
 }
 
 /// `[PARTITION]`, where a word that begins an option or setting is none.

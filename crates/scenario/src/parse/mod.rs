@@ -35,6 +35,7 @@ mod templates;
 mod text;
 mod topic;
 
+pub use finish::is_record_name;
 pub use lexer::is_control;
 pub(crate) use notes::without_trailing_notes;
 
