@@ -39,7 +39,7 @@ const UNLINTED = [
 ];
 
 export default defineConfig(
-  globalIgnores(["dist/", "**/target/", "target-*/", ...UNLINTED]),
+  globalIgnores(["dist/", "dist.part/", "**/target/", "target-*/", ...UNLINTED]),
   js.configs.recommended,
   { languageOptions: { globals: { ...globals.browser, ...globals.node } } },
   {
