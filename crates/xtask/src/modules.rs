@@ -78,8 +78,9 @@ fn bind(places: &Places, programs: &Programs, profile: Profile, name: &str) -> R
     let (module, stamp) =
         (folder.join(format!("{name}_bg.wasm")), compiled.with_extension("bound"));
     let modified = |path: &Path| fs::metadata(path).and_then(|file| file.modified()).ok();
-    // This program has the options of wasm-opt.
-    let inputs = [compiled.clone(), env::current_exe()?];
+    // This program has the options of wasm-opt, and that source those of wasm-bindgen.
+    let inputs =
+        [compiled.clone(), env::current_exe()?, places.root.join("crates/bindgen/src/main.rs")];
     if module.exists() && inputs.iter().all(|input| modified(input) < modified(&stamp)) {
         return Ok(());
     }

@@ -13,8 +13,8 @@ use crate::child::{self, Programs};
 use crate::places::Places;
 use crate::progress;
 
-/// The platform, the release's target, and the SHA-256 of the archive of [`TRUNK_VERSION`].
-const TRUNK: [(&str, &str, &str); 4] = [
+/// The platform, the release's target, and the archive's SHA-256.
+const TRUNK_0_22_1: [(&str, &str, &str); 4] = [
     (
         "linux-x86_64",
         "x86_64-unknown-linux-musl",
@@ -44,9 +44,10 @@ struct Archive<'a> {
     sha256: &'a str,
 }
 
-fn pinned(platform: &str) -> Option<Archive<'static>> {
-    let (_, target, sha256) = TRUNK.into_iter().find(|row| row.0 == platform)?;
-    let path = format!("trunk-rs/trunk/releases/download/v{TRUNK_VERSION}/trunk-{target}.tar.gz");
+fn pinned(version: &str, platform: &str) -> Option<Archive<'static>> {
+    let checksums = (version == "0.22.1").then_some(TRUNK_0_22_1)?;
+    let (_, target, sha256) = checksums.into_iter().find(|row| row.0 == platform)?;
+    let path = format!("trunk-rs/trunk/releases/download/v{version}/trunk-{target}.tar.gz");
     Some(Archive { path, sha256 })
 }
 
@@ -58,8 +59,8 @@ pub(super) fn install(places: &Places, programs: &Programs) -> Result<()> {
         bail!("downloads are off");
     }
     let platform = format!("{}-{}", env::consts::OS, env::consts::ARCH);
-    let archive =
-        pinned(&platform).ok_or_else(|| anyhow!("no checksum is pinned for {platform}"))?;
+    let archive = pinned(TRUNK_VERSION, &platform)
+        .ok_or_else(|| anyhow!("no checksum is pinned for {platform}"))?;
     progress::step(&format!("trunk {TRUNK_VERSION}: downloading the official binary"));
     archive.install(host, places, programs)
 }
@@ -137,5 +138,11 @@ mod tests {
         assert!(!installed.exists());
         install(200, &sha256(&body)).unwrap();
         assert_eq!(fs::read_to_string(installed).unwrap(), "binary");
+    }
+
+    #[test]
+    fn the_version_in_use_is_pinned() {
+        assert!(pinned(TRUNK_VERSION, "linux-x86_64").is_some());
+        assert!(pinned("0.0.0", "linux-x86_64").is_none());
     }
 }
