@@ -1,8 +1,6 @@
 // Keeps the pages of finished tests for later ones. A new context starts a process, which has to load the fonts again.
 
-/** The effects of these methods outlast a navigation, so they are undone between tests. */
-const DISPOSABLE = ["addInitScript", "route"];
-/** These can't be undone, so a page is not reused after one of them. */
+/** The effects of these methods can't be undone, so a page is not reused after one of them. */
 const LASTING = ["grantPermissions", "install", "newCDPSession", "newPage", "setDefaultTimeout", "setOffline"];
 
 /** Passes the result of each call of these methods to `onCall`. */
@@ -23,9 +21,9 @@ export function pagePool(browser, blank) {
 
   async function create(kind, options) {
     const context = await browser.newContext(options);
-    const entry = { kind, page: await context.newPage(), isReusable: true, effects: [] };
+    const entry = { kind, page: await context.newPage(), isReusable: true, scripts: [] };
     for (const target of [context, context.clock, entry.page]) {
-      observe(target, DISPOSABLE, (effect) => entry.effects.push(effect));
+      observe(target, ["addInitScript"], (script) => entry.scripts.push(script));
       observe(target, LASTING, () => (entry.isReusable = false));
     }
     return entry;
@@ -36,7 +34,9 @@ export function pagePool(browser, blank) {
     if (!entry.isReusable || page.isClosed() || page.context().pages().length > 1) return page.context().close();
     page.removeAllListeners();
     page.context().removeAllListeners("request");
-    for (const effect of await Promise.all(entry.effects.splice(0))) await effect.dispose();
+    // Removing a route continues its open requests, so a handler that still reads its file would throw after the test.
+    for (const target of [page, page.context()]) await target.unrouteAll({ behavior: "ignoreErrors" });
+    for (const script of await Promise.all(entry.scripts.splice(0))) await script.dispose();
     await page.goto(blank);
     await page.evaluate(() => [localStorage, sessionStorage].forEach((storage) => storage.clear()));
     await page.mouse.move(-1, -1);
