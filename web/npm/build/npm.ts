@@ -1,12 +1,11 @@
 // Bundles and packs the npm package.
 
-import { execSync } from "node:child_process";
-import { cpSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
-import { dirname, join } from "node:path";
+import { execFileSync, execSync } from "node:child_process";
+import { cpSync, readFileSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
 import { gzipSync } from "node:zlib";
 
 import { build, type Plugin } from "esbuild";
-import ts from "typescript";
 
 import tools from "../../package.json" with { type: "json" };
 import { copyLicenses, repository } from "./folders.ts";
@@ -71,12 +70,10 @@ export function engine(dist: string): Plugin {
 
 /** `npm run typecheck` checks the sources; this only emits their declarations. */
 function writeTypes(folder: string): void {
-  for (const name of [...Object.values(EXPORTS), "application-types", "error", "report", "settings", "types"]) {
-    const { outputText, diagnostics = [] } = ts.transpileDeclaration(readFileSync(source(name), "utf8"), { reportDiagnostics: true });
-    if (diagnostics.length > 0) throw new Error(`${source(name)}: ${ts.flattenDiagnosticMessageText(diagnostics[0].messageText, "\n")}`);
-    mkdirSync(dirname(join(folder, types(name))), { recursive: true });
-    writeFileSync(join(folder, types(name)), outputText);
-  }
+  const sources = [...Object.values(EXPORTS), "application-types", "error", "report", "settings", "types"].map(source);
+  const web = join(repository, "web");
+  const flags = ["--ignoreConfig", "--declaration", "--emitDeclarationOnly", "--noCheck", "--noResolve", "--rootDir", web, "--outDir", join(folder, "types")];
+  execFileSync(process.execPath, [join(web, "node_modules/typescript/bin/tsc"), ...flags, ...sources], { stdio: "inherit" });
   cpSync(join(repository, "web/elements/figure/figure.d.ts"), join(folder, "types/elements/figure/figure.d.ts"));
 }
 
