@@ -13,18 +13,26 @@ use crate::setup::WASM_TARGET;
 /// The files of `web/wasm/src/bin`.
 const MODULES: [&str; 5] = ["web", "analysis", "player", "editor", "cluster"];
 
-/// With gzip, these options give modules as small as `-Oz` does, in about half of the time. Sorting the functions by
-/// name puts the instances of a generic function next to each other, which saves 2 to 4 %.
+/// With gzip, these passes give modules as small as `-Oz` does, in a quarter of the time. Most other passes remove code that
+/// compresses better than what they add.
 const WASM_OPT: &[&str] = &[
-    "-O1",
+    "--optimize-level=1",
     "--shrink-level=1",
-    "--reorder-functions-by-name",
+    "--duplicate-function-elimination",
+    "--remove-unused-names",
+    "--remove-unused-brs",
+    "--optimize-instructions",
     // The lowest kilobyte is the far end of the stack, so an addition to an address can become the offset of a load.
     "--low-memory-unused",
-    // What these two remove compresses better than what they add.
-    "--skip-pass=merge-similar-functions",
-    "--skip-pass=memory-packing",
-    // Validation takes a quarter of the time, and whatever loads a module validates it again.
+    "--optimize-added-constants",
+    "--coalesce-locals",
+    "--rse",
+    "--vacuum",
+    "--reorder-locals",
+    "--duplicate-function-elimination",
+    // This puts the instances of a generic function next to each other, which saves 2 to 4 %.
+    "--reorder-functions-by-name",
+    // Whatever loads a module validates it.
     "--no-validation",
 ];
 
