@@ -151,10 +151,13 @@ const REFUSALS: &[ErrorCode] = &[
 /// `refused reassign orders-0 = 9 [ERROR]`, unless a record is called as the command.
 fn refused_command(cursor: &mut Cursor<'_>, names: &Names) -> Parsed<Option<Claim>> {
     let mut ahead = cursor.clone();
-    if ahead.choice(&[("refused", ())]).is_err() || names.record(&mut ahead.clone()).is_ok() {
+    if ahead.optional_choice(&[("refused", ())]).is_none()
+        || names.record(&mut ahead.clone()).is_ok()
+    {
         return Ok(None);
     }
-    let Some(head) = ahead.choice(SCRIPT_HEADS).ok().filter(|head| head.can_be_refused()) else {
+    let Some(head) = ahead.optional_choice(SCRIPT_HEADS).filter(|head| head.can_be_refused())
+    else {
         return Ok(None);
     };
     *cursor = ahead;
@@ -167,7 +170,7 @@ fn start_at(cursor: &mut Cursor<'_>) -> Parsed<StartAt> {
     if !cursor.takes_word("from") {
         return Ok(StartAt::Offset(Offset::ZERO));
     }
-    if let Ok(edge) = cursor.choice(EDGES) {
+    if let Some(edge) = cursor.optional_choice(EDGES) {
         return Ok(StartAt::Edge(edge));
     }
     let offset = cursor.number(0, MOST_OFFSET).map_err(|mistake| {
@@ -305,7 +308,9 @@ fn grow(cursor: &mut Cursor<'_>, names: &Names) -> Parsed<(PartitionId, u32)> {
 /// Makes room for the partitions that a `grow` or an `expect refused grow` asks for: they are numbered before anything happens.
 pub(crate) fn make_room(head: ScriptHead, mut cursor: Cursor<'_>, names: &mut Names) {
     let is_expected = head == ScriptHead::Expect
-        && ["refused", "grow"].into_iter().all(|word| cursor.choice(&[(word, ())]).is_ok());
+        && ["refused", "grow"]
+            .into_iter()
+            .all(|word| cursor.optional_choice(&[(word, ())]).is_some());
     if head != ScriptHead::Grow && !is_expected {
         return;
     }
@@ -333,7 +338,7 @@ fn node(cursor: &mut Cursor<'_>, names: &Names) -> Parsed<Node> {
         ("producer", Node::Producer),
         ("consumer", Node::Consumer),
     ];
-    if let Ok(node) = cursor.choice(NODES) {
+    if let Some(node) = cursor.optional_choice(NODES) {
         return Ok(node);
     }
     if let Ok(id) = names.controller(cursor) {

@@ -73,7 +73,9 @@ pub(super) fn create_topic(cursor: &mut Cursor<'_>, names: &Names) -> Parsed<Com
 /// Makes room for the topic of a `create-topic`, also after `expect refused`. Its configuration is that of the last one.
 pub(super) fn make_room(head: ScriptHead, mut cursor: Cursor<'_>, names: &mut Names) -> Parsed<()> {
     let is_expected = head == ScriptHead::Expect
-        && ["refused", "create-topic"].into_iter().all(|word| cursor.choice(&[(word, ())]).is_ok());
+        && ["refused", "create-topic"]
+            .into_iter()
+            .all(|word| cursor.optional_choice(&[(word, ())]).is_some());
     if head != ScriptHead::CreateTopic && !is_expected {
         return Ok(());
     }

@@ -207,17 +207,19 @@ impl<'t> Cursor<'t> {
 
     /// Takes one of these words, or an alias of one.
     pub(crate) fn choice<T: Copy>(&mut self, choices: &[(&'static str, T)]) -> Parsed<T> {
+        self.optional_choice(choices).ok_or_else(|| self.unexpected(words(choices)))
+    }
+
+    /// The same where another word is no error, so that no suggestion is searched for it.
+    pub(crate) fn optional_choice<T: Copy>(&mut self, choices: &[(&'static str, T)]) -> Option<T> {
         for (word, _) in choices {
             self.attempt(Alternative::Word(word));
         }
         let find = |name| choices.iter().find(|(word, _)| *word == name).map(|(_, value)| *value);
-        let chosen =
-            self.peek_word().and_then(|spot| find(spot.text).or_else(|| find(aliased(spot.text)?)));
-        let Some(value) = chosen else {
-            return Err(self.unexpected(words(choices)));
-        };
+        let written = self.peek_word()?.text;
+        let value = find(written).or_else(|| find(aliased(written)?))?;
         self.next += 1;
-        Ok(value)
+        Some(value)
     }
 
     pub(crate) fn quoted(&mut self) -> Parsed<Rc<str>> {

@@ -163,7 +163,7 @@ pub(super) fn command(
 /// `mirror lag = 0`
 pub(super) fn claim(cursor: &mut Cursor<'_>, names: &Names) -> Parsed<MirrorClaim> {
     names.require_mirror(cursor)?;
-    if let Ok(count) = cursor.choice(&MirrorCount::NAMES) {
+    if let Some(count) = cursor.optional_choice(&MirrorCount::NAMES) {
         return Ok(MirrorClaim::Count(count, number(cursor)?));
     }
     let make = if cursor.takes_word("position") {

@@ -127,7 +127,7 @@ fn read(text: &str) -> Result<(Scenario, ScenarioNotes), Vec<ScenarioError>> {
 pub(crate) fn parse_command(scenario: &Scenario, line: &str) -> Option<Command> {
     let tokens = lexer::split(line, 1).ok()?;
     let mut cursor = Cursor::new(1, &tokens);
-    let head = cursor.choice(SCRIPT_HEADS).ok()?;
+    let head = cursor.optional_choice(SCRIPT_HEADS)?;
     let mut names = Names::new();
     names.topics.clone_from(&scenario.topics);
     (names.brokers_known, names.batches_known) = (Known::InPart, Known::InPart);
@@ -268,14 +268,14 @@ impl ScenarioReader<'_> {
         script: &[(ScriptHead, Cursor<'_>)],
     ) -> Parsed<StatementHead> {
         let here = cursor.fail(Problem::TooLate);
-        if let Ok(head) = cursor.choice(SETUP_HEADS) {
+        if let Some(head) = cursor.optional_choice(SETUP_HEADS) {
             let here = here.accepting(Vec::from_iter(
                 (head == SetupHead::Topic).then_some(Alternative::Word("create-topic")),
             ));
             return if script.is_empty() { Ok(StatementHead::Setup(head)) } else { Err(here) };
         }
-        let Ok(head) = cursor.choice(SCRIPT_HEADS) else {
-            if let Ok(head) = cursor.choice(NOTE_HEADS) {
+        let Some(head) = cursor.optional_choice(SCRIPT_HEADS) else {
+            if let Some(head) = cursor.optional_choice(NOTE_HEADS) {
                 return Ok(StatementHead::Note(head));
             }
             if cursor.takes_word(USER_ACTIONS) {
@@ -294,7 +294,8 @@ impl ScenarioReader<'_> {
             return Err(mistake);
         };
         if head == ScriptHead::Set && !is_topic_setting(cursor) {
-            let is_known = cursor.clone().choice(&Setting::accepted_by(Scope::Set)).is_ok();
+            let is_known =
+                cursor.clone().optional_choice(&Setting::accepted_by(Scope::Set)).is_some();
             return if script.is_empty() || !is_known {
                 Ok(StatementHead::Timing)
             } else {

@@ -209,7 +209,9 @@ impl<'t> Draft<'t> {
         let first = cursor.side(setting)?;
         if !cursor.takes_comma() {
             let no_comma = cursor.unexpected(vec![Alternative::Word(",")]);
-            if cursor.peek_word().is_none() || cursor.choice(&[(setting.row().text, ())]).is_err() {
+            if cursor.peek_word().is_none()
+                || cursor.optional_choice(&[(setting.row().text, ())]).is_none()
+            {
                 return Err(no_comma);
             }
             cursor.equals()?;
