@@ -69,7 +69,7 @@ fn table(keys: &[Key<'_>]) -> Result<String, std::fmt::Error> {
 fn messages(keys: &[Key<'_>]) -> Result<String, std::fmt::Error> {
     let mut code = String::new();
     for (module, prefix) in MODULES {
-        writeln!(code, "pub mod {module} {{ crate::compose::messages! {{")?;
+        writeln!(code, "pub mod {module} {{ crate::compose::unchecked_messages! {{")?;
         for Key { name, values, .. } in keys.iter().filter(|key| !key.has_why) {
             if let Some(rest) = name.strip_prefix(prefix)
                 && rest.starts_with(char::is_uppercase)

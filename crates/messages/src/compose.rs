@@ -149,8 +149,19 @@ pub(crate) fn template(lang: Lang, template: &str, values: &[TextValue<'_>]) -> 
     out
 }
 
-/// Whether a key is given these values: checked when its text is compiled.
-pub(crate) const fn takes(key: Key, given: &str) -> bool {
+/// Runs in the compiler, for [`assert_entry!`].
+#[track_caller]
+pub(crate) const fn check_entry(key: Key, has_why: bool, values: &str) {
+    assert!(has_why || !key.has_why(), "it has a why in crates/catalog/en.txt: use sentence!");
+    assert!(!has_why || key.has_why(), "it has no why in crates/catalog/en.txt: use text!");
+    assert!(
+        takes(key, values),
+        "crates/catalog/en.txt names other values for this key, or in another order"
+    );
+}
+
+/// Whether a key is given these values.
+const fn takes(key: Key, given: &str) -> bool {
     let (named, given) = (key.values().as_bytes(), given.as_bytes());
     // What is given ends in a comma and a space.
     let len = given.len().saturating_sub(2);
@@ -170,51 +181,65 @@ pub(crate) const fn takes(key: Key, given: &str) -> bool {
 /// A text by its key, with its values by name: `text!(lang, Parked { follower })`. That these are the key's
 /// values, and that it has no why that would be lost, is checked when this is compiled.
 macro_rules! text {
-    ($lang:expr, $key:ident $({ $($values:tt)* })?) => {{
-        const _: () =
-            assert!(!$crate::keys::Key::$key.has_why(), "it has a why in crates/catalog/en.txt: use sentence!");
-        $crate::compose::with_values!($crate::compose::say, $lang, $key $({ $($values)* })?)
+    ($lang:expr, $key:ident $({ $($name:ident $(: $value:expr)?),* $(,)? })?) => {{
+        $crate::compose::assert_entry!($key, false, $($($name)*)?);
+        $crate::compose::with_values!($crate::compose::say, $lang, $key, $($($name $(: $value)?),*)?)
     }};
 }
 pub(crate) use text;
 
+/// A sentence and why by its key: `sentence!(lang, Reset { from, to })`.
+macro_rules! sentence {
+    ($lang:expr, $key:ident $({ $($name:ident $(: $value:expr)?),* $(,)? })?) => {{
+        $crate::compose::assert_entry!($key, true, $($($name)*)?);
+        $crate::compose::with_values!($crate::compose::say_and_why, $lang, $key, $($($name $(: $value)?),*)?)
+    }};
+}
+pub(crate) use sentence;
+
 /// Defines a public function for each key: `name(value) = Key;`. Values are inserted as they display, so the id of a
 /// real broker gets no thousands separator.
 macro_rules! messages {
+    ($($(#[$attribute:meta])* $name:ident($($value:ident),*) = $key:ident;)*) => {
+        $($crate::compose::assert_entry!($key, false, $($value)*);)*
+        $crate::compose::unchecked_messages! { $($(#[$attribute])* $name($($value),*) = $key;)* }
+    };
+}
+pub(crate) use messages;
+
+/// The same for rows that the build script derives from the catalog, whose checks would only slow the compiler.
+macro_rules! unchecked_messages {
     ($($(#[$attribute:meta])* $name:ident($($value:ident),*) = $key:ident;)*) => {$(
         $(#[$attribute])*
         #[doc = concat!("The catalog entry `", stringify!($key), "`.")]
         #[must_use]
         pub fn $name(lang: $crate::Lang, $($value: impl std::fmt::Display),*) -> String {
-            $crate::compose::text!(lang, $key { $($value: &$value.to_string()),* })
+            $crate::compose::with_values!($crate::compose::say, lang, $key, $($value: &$value.to_string()),*)
         }
     )*};
 }
-pub(crate) use messages;
+pub(crate) use unchecked_messages;
 
-/// A sentence and why by its key: `sentence!(lang, Reset { from, to })`.
-macro_rules! sentence {
-    ($lang:expr, $key:ident $({ $($values:tt)* })?) => {{
-        const _: () =
-            assert!($crate::keys::Key::$key.has_why(), "it has no why in crates/catalog/en.txt: use text!");
-        $crate::compose::with_values!($crate::compose::say_and_why, $lang, $key $({ $($values)* })?)
-    }};
+/// Fails the build unless the catalog agrees on whether a key has a why, and on the names of its values.
+macro_rules! assert_entry {
+    ($key:ident, $has_why:literal, $($name:ident)*) => {
+        const _: () = $crate::compose::check_entry(
+            $crate::keys::Key::$key,
+            $has_why,
+            concat!($(stringify!($name), ", "),*),
+        );
+    };
 }
-pub(crate) use sentence;
+pub(crate) use assert_entry;
 
 /// Calls what says a key with the values that it has.
 macro_rules! with_values {
-    ($say:path, $lang:expr, $key:ident
-        $({ $($name:ident $(: $value:expr)?),* $(,)? })?) => {{
-        const _: () = assert!(
-            $crate::compose::takes($crate::keys::Key::$key, concat!($($(stringify!($name), ", ",)*)?)),
-            "crates/catalog/en.txt names other values for this key, or in another order",
-        );
+    ($say:path, $lang:expr, $key:ident, $($name:ident $(: $value:expr)?),*) => {{
         let context = $lang;
         $say(
             context,
             $crate::keys::Key::$key,
-            &[$($($crate::argument::Argument::resolve($crate::compose::by_name!($name, $crate::compose::value!($name $($value)?)), context),)*)?],
+            &[$($crate::argument::Argument::resolve($crate::compose::by_name!($name, $crate::compose::value!($name $($value)?)), context),)*],
         )
     }};
 }
