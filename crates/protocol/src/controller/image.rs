@@ -41,6 +41,7 @@ pub struct MetadataImage {
 
 impl MetadataImage {
     /// A partition, if it exists.
+    #[inline]
     #[must_use]
     pub fn partition(&self, id: PartitionId) -> Option<&PartitionRegistration> {
         let known = self.partitions.get(usize::from(id.0)).map(Rc::as_ref);

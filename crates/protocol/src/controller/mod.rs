@@ -164,6 +164,7 @@ impl Controller {
     }
 
     /// A partition, if it exists.
+    #[inline]
     #[must_use]
     pub fn partition(&self, id: PartitionId) -> Option<&PartitionRegistration> {
         self.image.partition(id)
