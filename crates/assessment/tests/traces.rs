@@ -83,7 +83,7 @@ fn trace(run: &Timeline) -> String {
 
 #[test]
 fn every_run_of_the_library_is_as_its_trace_says() {
-    let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/traces");
+    let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("traces");
     for slug in library::slugs() {
         let scenario = Rc::new(library::scenario(slug).unwrap());
         let traces = Generation::ALL.map(|generation| {

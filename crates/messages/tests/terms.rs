@@ -20,7 +20,7 @@ fn files(path: &Path) -> Vec<PathBuf> {
 
 #[test]
 fn no_text_has_a_second_term_for_a_thing() {
-    let root = Path::new(env!("CARGO_MANIFEST_DIR")).join("../..");
+    let root = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../..");
     let places = [
         "crates/catalog",
         "scenarios",

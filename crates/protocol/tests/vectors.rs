@@ -9,7 +9,7 @@ use crate::harness::{coverage, files, runner};
 
 /// The vectors that come with the crate.
 fn own_vectors() -> PathBuf {
-    Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/vectors")
+    Path::new(env!("CARGO_MANIFEST_DIR")).join("vectors")
 }
 
 /// The folder that `HIGHWATER_VECTORS` names: as it stands, or from the workspace's root.
@@ -18,7 +18,7 @@ fn foreign_vectors() -> Option<PathBuf> {
     if named.exists() {
         return Some(named);
     }
-    Some(Path::new(env!("CARGO_MANIFEST_DIR")).join("../..").join(named))
+    Some(Path::new(env!("CARGO_MANIFEST_DIR")).join("../../..").join(named))
 }
 
 #[test]

@@ -165,7 +165,7 @@ fn actions_that_go_back_in_time_are_no_link_of_ours() {
 }
 
 proptest! {
-    #![proptest_config(crate::seeded(48, "tests/proptest-regressions/budget.txt"))]
+    #![proptest_config(crate::seeded(48, "proptest-regressions/budget.txt"))]
 
     /// Branches that are not kept whole come back as they were.
     #[test]

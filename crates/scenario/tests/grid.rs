@@ -64,7 +64,7 @@ fn and_under_the_oldest_and_the_newest_kafka() {
 /// The released library names brokers by id and waits for one outcome, as other people's texts do.
 #[test]
 fn texts_with_fixed_numbers_reach_their_end() {
-    let folder = concat!(env!("CARGO_MANIFEST_DIR"), "/../../stored-data/fdaeafd/scenarios");
+    let folder = concat!(env!("CARGO_MANIFEST_DIR"), "/../../../stored-data/fdaeafd/scenarios");
     let mut files = Vec::from_iter(std::fs::read_dir(folder).unwrap().map(|it| it.unwrap().path()));
     files.sort();
     let mut deviated = 0;

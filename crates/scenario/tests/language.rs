@@ -143,7 +143,7 @@ preload two-1 name=q
 ";
 
 proptest! {
-    #![proptest_config(crate::seeded(256, "tests/proptest-regressions/language.txt"))]
+    #![proptest_config(crate::seeded(256, "proptest-regressions/language.txt"))]
 
     #[test]
     fn any_text_is_read_without_a_panic(text in any::<String>()) {

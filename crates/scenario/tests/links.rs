@@ -81,7 +81,7 @@ fn any_session() -> impl Strategy<Value = (Link, u64)> {
 }
 
 proptest! {
-    #![proptest_config(crate::seeded(96, "tests/proptest-regressions/links.txt"))]
+    #![proptest_config(crate::seeded(96, "proptest-regressions/links.txt"))]
 
     #[test]
     fn a_link_makes_the_same_run_again((link, digest) in any_session()) {

@@ -70,7 +70,7 @@ fn library_scripts_fit_into_a_link() {
 fn every_scenario_file_is_listed() {
     let listed: Vec<&str> =
         library::slugs().chain(conformance::slugs()).chain(failures::slugs()).collect();
-    let mut paths = vec![Path::new(env!("CARGO_MANIFEST_DIR")).join("../../scenarios")];
+    let mut paths = vec![Path::new(env!("CARGO_MANIFEST_DIR")).join("../../../scenarios")];
     let mut files = 0;
     while let Some(path) = paths.pop() {
         if path.is_dir() {

@@ -25,7 +25,7 @@ fn holds(text: &str) -> bool {
 }
 
 fn folder() -> String {
-    format!("{}/tests/releases", env!("CARGO_MANIFEST_DIR"))
+    format!("{}/releases", env!("CARGO_MANIFEST_DIR"))
 }
 
 /// A file of the folder, with one part of its text replaced.

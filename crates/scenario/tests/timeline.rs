@@ -354,7 +354,7 @@ fn any_overrides() -> impl Strategy<Value = Settings> {
 }
 
 proptest! {
-    #![proptest_config(crate::seeded(48, "tests/proptest-regressions/timeline.txt"))]
+    #![proptest_config(crate::seeded(48, "proptest-regressions/timeline.txt"))]
 
     #[test]
     fn whatever_is_set_the_script_is_played_as_far_as_it_goes(

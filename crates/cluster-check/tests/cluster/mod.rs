@@ -47,7 +47,7 @@ use highwater_scenario::model::Scenario;
 use highwater_scenario::{Held, ScriptEnd, Timeline};
 use serde_json::{Value, json};
 
-const FOLDER: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/tests");
+const FOLDER: &str = env!("CARGO_MANIFEST_DIR");
 
 fn read(path: &str) -> String {
     highwater_input::decode(&std::fs::read(format!("{FOLDER}/{path}")).expect(path))

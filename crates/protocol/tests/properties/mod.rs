@@ -12,6 +12,6 @@ mod records;
 use proptest::test_runner::{Config, FileFailurePersistence, RngSeed};
 
 fn seeded(cases: u32) -> Config {
-    let saved = FileFailurePersistence::Direct("tests/proptest-regressions/properties.txt");
+    let saved = FileFailurePersistence::Direct("proptest-regressions/properties.txt");
     Config { cases, rng_seed: RngSeed::Fixed(1), ..Config::with_failure_persistence(saved) }
 }

@@ -30,7 +30,7 @@ fn failures(text: &str) -> Vec<String> {
 }
 
 fn cases() -> Vec<String> {
-    let folder = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/consumers/cases");
+    let folder = concat!(env!("CARGO_MANIFEST_DIR"), "/consumers/cases");
     let files = Vec::from_iter(fs::read_dir(folder).expect(folder).flatten());
     assert!(files.len() >= 25);
     files.iter().map(|file| fs::read_to_string(file.path()).expect(folder)).collect()

@@ -22,7 +22,7 @@ fn assert_holds(run: &Timeline, name: &str) {
 /// The scenario of each of Learn's figures, and the settings that the page gives it.
 fn figures() -> Vec<(Rc<Scenario>, Settings)> {
     let mut figures = Vec::new();
-    let folder = concat!(env!("CARGO_MANIFEST_DIR"), "/../../web/pages/learn/en");
+    let folder = concat!(env!("CARGO_MANIFEST_DIR"), "/../../../web/pages/learn/en");
     for file in fs::read_dir(folder).unwrap() {
         let page = fs::read_to_string(file.unwrap().path()).unwrap();
         for tag in page.lines().filter(|line| line.contains("render \"figure\"")) {
@@ -112,7 +112,7 @@ fn an_earlier_or_unrelated_expectation_is_no_evidence() {
 
 #[test]
 fn what_learn_says_would_happen_does() {
-    let folder = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/lessons/cases");
+    let folder = concat!(env!("CARGO_MANIFEST_DIR"), "/lessons/cases");
     let files = Vec::from_iter(fs::read_dir(folder).unwrap());
     assert!(files.len() >= 23);
     for file in files {

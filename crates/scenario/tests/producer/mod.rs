@@ -12,7 +12,7 @@ use highwater_scenario::{Held, ScriptEnd, Timeline};
 #[test]
 fn every_case_holds_before_and_after_formatting() {
     let mut failures = Vec::new();
-    let folder = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/producer/cases");
+    let folder = concat!(env!("CARGO_MANIFEST_DIR"), "/producer/cases");
     let files = Vec::from_iter(fs::read_dir(folder).unwrap());
     assert!(files.len() >= 37);
     for file in files {

@@ -8,7 +8,7 @@ use std::path::Path;
 
 /// Runs a target on all its seeds. A seed that fails is the last one named.
 fn replay(name: &str, target: fn(&[u8])) {
-    let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../fuzz/seeds").join(name);
+    let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../../fuzz/seeds").join(name);
     let mut seeds = 0;
     for entry in fs::read_dir(folder).expect("the seeds are there") {
         let path = entry.expect("the folder can be read").path();

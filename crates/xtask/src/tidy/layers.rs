@@ -94,7 +94,9 @@ impl<'a> Workspace<'a> {
 
     fn check_ours(&self, member: &Member<'_>, add: &mut impl FnMut(&str, String, &str)) {
         let name = member.name;
-        let Some((_, allowed)) = LAYERS.iter().find(|(layer, _)| *layer == name) else {
+        let row = LAYERS.iter().find(|(layer, _)| *layer == name).map(|(_, allowed)| *allowed);
+        let has_only_tests = Path::new(member.manifest).ends_with("tests/Cargo.toml");
+        let Some(allowed) = row.or(has_only_tests.then_some(&[])) else {
             let right = "a row for it in crates/xtask/src/tidy/layers/table.rs";
             return add("name", format!("{name} has no place among the layers"), right);
         };

@@ -58,6 +58,13 @@ pub(super) fn check<'f>(files: impl Iterator<Item = (&'f str, &'f str)>) -> Vec<
             {
                 add("its examples are not run", "no `doctest = false` in Cargo.toml");
             }
+            ["tests", "main"] if files.contains_key(&*format!("{package}/tests/Cargo.toml")) => {
+                let member = format!("  \"{package}/tests\",");
+                let lines = files.get("Cargo.toml").into_iter().flat_map(|text| text.lines());
+                if lines.filter(|line| *line == member).count() != 2 {
+                    add("its tests are not run", "its folder in `members` and `default-members`");
+                }
+            }
             ["tests", "main"] => {}
             ["tests", name] | ["tests", name, "mod" | "main"] if sets("autotests = false") => {
                 let declaration = format!("mod {name};");
@@ -89,6 +96,7 @@ mod tests {
             ("a/tests/listed.rs", "proptest! { #![proptest_config(seeded())] #[test] }"),
             ("b/tests/first.rs", ""),
             ("b/src/lib.rs", "#[test]"),
+            ("c/tests/Cargo.toml", ""),
         ];
         for bad in [
             ("a/tests/unlisted.rs", ""),
@@ -96,6 +104,7 @@ mod tests {
             ("a/src/unit.rs", "#[test]"),
             ("a/src/example.rs", "//! ```"),
             ("b/tests/second.rs", ""),
+            ("c/tests/main.rs", ""),
             ("b/src/checked.rs", "debug_assert!(true)"),
             ("b/src/random.rs", "proptest! { #[test] fn f(seed in any()) }"),
             ("web/wasm/src/lib.rs", "#[test]"),
