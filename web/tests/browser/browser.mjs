@@ -33,6 +33,8 @@ const CHROMIUM_FLAGS = [
   "--disable-component-update",
   "--disable-sync",
   "--disable-software-rasterizer",
+  // A second tab then finds the fonts loaded and the modules compiled.
+  "--process-per-site",
   // Most pages close before optimizing their code would pay off, so only much hotter WebAssembly is optimized, and no JavaScript.
   // Without inlining, calls are not counted.
   "--js-flags=--wasm-tiering-budget=200000000 --no-wasm-inlining --no-maglev --no-turbofan",
@@ -58,15 +60,16 @@ export function launch() {
   return chromium.launch({ executablePath, args: CHROMIUM_FLAGS, env: BROWSER_ENV });
 }
 
-/** The files of a group run in one process, where they share the browser, and the server and pages for equal options. */
+/** The files of a group run in one process, where they share the browser and its pages, and the server for equal options. */
 let sharedBrowser;
+let sharedPool;
 const sharedSites = new Map();
 
 async function startSite(options) {
   assert.ok(existsSync(DIST), `${DIST} is missing: cargo xtask build makes it`);
   const browser = await (sharedBrowser ??= launch());
   const server = await serve(DIST, options);
-  return { browser, server, pool: pagePool(browser, `${server.url}icon.svg`) };
+  return { browser, server, pool: (sharedPool ??= pagePool(browser)) };
 }
 
 /** Returns a function that starts the site when a test first needs it. */
@@ -127,7 +130,7 @@ export function useBrowser({ prefix = "/", headers, defaults } = {}) {
  * @param {boolean} [options.started] whether to wait until the page has started
  * @param {"load" | "domcontentloaded"} [options.waitUntil] the event that ends the navigation
  * @param {boolean} [options.held] time stands still on the page, and goes on by `page.clock.runFor` alone
- * @param {Function} [options.pool] where the page comes from; with `null` or `held`, it is a fresh profile
+ * @param {Function} [options.pool] where the page comes from; with `null`, it is a fresh profile
  * @param {boolean} [options.expectProblems] for tests of what goes wrong
  * @param {(page: import("playwright-core").Page) => Promise<void>} [options.prepare] runs before
  *   the page is loaded
@@ -135,8 +138,9 @@ export function useBrowser({ prefix = "/", headers, defaults } = {}) {
 export async function openPage(browser, url, options = {}) {
   const { theme = "light", motion = "reduce", width = 1280, height = 800 } = options;
   const { touch = false, javaScript = true, started = true, locale = "ko-KR" } = options;
-  const isFresh = !options.pool || options.held || !javaScript;
-  const take = isFresh ? (context) => freshPage(browser, context) : options.pool;
+  const isFresh = !options.pool || !javaScript;
+  const use = { blank: `${url}icon.svg`, held: Boolean(options.held) };
+  const take = (context) => (isFresh ? freshPage(browser, context) : options.pool(context, use));
   const { page, close } = await take({
     colorScheme: theme,
     hasTouch: touch,
@@ -162,6 +166,8 @@ async function freshPage(browser, options) {
 /** Takes the clock out of the page's hands. */
 async function hold(page) {
   await page.clock.install();
+  // The clock of a reused page is still paused.
+  await page.clock.resume();
   // The held clock numbers its frames beyond the 32 bits that browsers stay within.
   await page.addInitScript(() => {
     const { requestAnimationFrame: ask, cancelAnimationFrame: cancel } = window;

@@ -96,20 +96,50 @@ test("a response that the server cuts off is a problem", async (t) => {
   assert.ok(problems.some((line) => /^failed: .*\/part net::/.test(line)), JSON.stringify(problems));
 });
 
-test("a reused page keeps no route, script or storage of the test before", async () => {
+/** The options of `openPage` for a new pool. */
+async function pooled() {
   await writeFile(join(folder, "index.html"), "<!doctype html><title>served</title>");
-  const options = { path: "", started: false, pool: pagePool(browser, server.url) };
-  const state = ({ page }) => page.evaluate(() => [document.title, "injected" in window, localStorage.length]);
+  await writeFile(join(folder, "icon.svg"), '<svg xmlns="http://www.w3.org/2000/svg"/>');
+  return { path: "", started: false, pool: pagePool(browser) };
+}
+
+test("a reused page keeps no route, script, storage, permission or tab of the test before", async () => {
+  const options = await pooled();
+  const state = async ({ page }) => [
+    ...await page.evaluate(async () => {
+      const { state } = await navigator.permissions.query({ name: "clipboard-read" });
+      return [document.title, "injected" in window, localStorage.length, (await indexedDB.databases()).length, state === "granted"];
+    }),
+    page.context().pages().length,
+  ];
   const prepare = async (page) => {
     await page.route("**/", (route) => route.fulfill({ contentType: "text/html", body: "<title>routed</title>" }));
     await page.addInitScript(() => (window.injected = localStorage.key1 = "yes"));
+    await page.context().grantPermissions(["clipboard-read"]);
+    await page.context().newPage();
   };
   const first = await openPage(browser, server.url, { ...options, prepare });
-  assert.deepEqual(await state(first), ["routed", true, 1]);
+  await first.page.evaluate(() => new Promise((resolve) => (indexedDB.open("notes").onsuccess = () => resolve())));
+  assert.deepEqual(await state(first), ["routed", true, 1, 1, true, 2]);
   await first.close();
   const second = await openPage(browser, server.url, options);
   assert.ok(second.page === first.page);
-  assert.deepEqual(await state(second), ["served", false, 0]);
+  assert.deepEqual(await state(second), ["served", false, 0, 0, false, 1]);
+});
+
+test("a page whose clock was held is reused only with a held clock, which runs until the page has loaded", async () => {
+  const options = await pooled();
+  await writeFile(join(folder, "timer.html"), `<!doctype html><div id="app"></div><script>setTimeout(() => (app.innerHTML = "<p>started"), 20)</script>`);
+  const pages = [];
+  for (const held of [true, false, true]) {
+    const { page, close } = await openPage(browser, server.url, { ...options, path: "timer.html", started: true, held });
+    const before = await page.evaluate(() => Date.now());
+    await page.waitForTimeout(20);
+    assert.equal(await page.evaluate(() => Date.now()) === before, held);
+    pages.push(page);
+    await close();
+  }
+  assert.deepEqual(pages.map((page) => pages.indexOf(page)), [0, 1, 0]);
 });
 
 test("axe names a button without a name", async (t) => {
