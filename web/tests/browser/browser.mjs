@@ -37,10 +37,13 @@ const CHROMIUM_FLAGS = [
   "--process-per-site",
   // Most pages close before optimizing their code would pay off, so only much hotter WebAssembly is optimized, and no JavaScript.
   // Without inlining, calls are not counted.
-  "--js-flags=--wasm-tiering-budget=200000000 --no-wasm-inlining --no-maglev --no-turbofan",
+  "--js-flags=--wasm-tiering-budget=1000000000 --no-wasm-inlining --no-maglev --no-turbofan",
   // Replaces Playwright's list, of which the first three matter here. The other two prepare a frame or a process for each navigation.
   "--disable-features=AvoidUnnecessaryBeforeUnloadCheckSync,PaintHolding,ThirdPartyStoragePartitioning,RenderDocument,SpareRendererForSitePerProcess",
 ];
+
+/** Without memory for tiles, Chromium lays a page out but draws no pixels, which only a screenshot needs. */
+const WITHOUT_PIXELS = "--force-gpu-mem-available-mb=0";
 
 /** As on GitHub Pages. A reused page then keeps its compiled scripts. */
 const CACHING = { "cache-control": "max-age=600" };
@@ -55,21 +58,19 @@ export const STARTED = "#app:not(:has(.boot, .loading)) > *";
 export const BROWSER_ENV = { ...process.env, FONTCONFIG_FILE: fileURLToPath(new URL("fonts.conf", import.meta.url)) };
 
 /** Starts Chromium: the one in $CHROME, else the one Debian installs. */
-export function launch() {
+export function launch({ screenshots = true } = {}) {
   const executablePath = process.env.CHROME || ["/usr/bin/chromium-headless-shell", "/usr/bin/chromium"].find(existsSync);
-  return chromium.launch({ executablePath, args: CHROMIUM_FLAGS, env: BROWSER_ENV });
+  return chromium.launch({ executablePath, args: screenshots ? CHROMIUM_FLAGS : [...CHROMIUM_FLAGS, WITHOUT_PIXELS], env: BROWSER_ENV });
 }
 
-/** The files of a group run in one process, where they share the browser and its pages, and the server for equal options. */
-let sharedBrowser;
-let sharedPool;
+/** The files of a group run in one process, where they share a browser with its pages, and a server, for equal options. */
+const sharedBrowsers = new Map();
 const sharedSites = new Map();
 
-async function startSite(options) {
+async function startSite({ screenshots, ...options }) {
   assert.ok(existsSync(DIST), `${DIST} is missing: cargo xtask build makes it`);
-  const browser = await (sharedBrowser ??= launch());
-  const server = await serve(DIST, options);
-  return { browser, server, pool: (sharedPool ??= pagePool(browser)) };
+  const start = () => launch({ screenshots }).then((browser) => ({ browser, pool: pagePool(browser) }));
+  return { ...(await sharedBrowsers.getOrInsertComputed(screenshots, start)), server: await serve(DIST, options) };
 }
 
 /** Returns a function that starts the site when a test first needs it. */
@@ -86,11 +87,12 @@ function lazySite(options) {
 /**
  * For the top level of a test file: one browser and one server for all its tests.
  *
- * @param {{ prefix?: string, headers?: object }} options `prefix` is the path under which the page is served.
+ * @param {{ prefix?: string, headers?: object, screenshots?: boolean }} options `prefix` is the path under which the page is served.
+ *   A screenshot is blank without `screenshots`.
  */
-export function useBrowser({ prefix = "/", headers, defaults } = {}) {
-  const key = JSON.stringify([prefix, headers]);
-  if (!sharedSites.has(key)) sharedSites.set(key, lazySite({ prefix, headers: { ...CACHING, ...headers } }));
+export function useBrowser({ prefix = "/", headers, screenshots = false, defaults } = {}) {
+  const key = JSON.stringify([prefix, headers, screenshots]);
+  if (!sharedSites.has(key)) sharedSites.set(key, lazySite({ prefix, screenshots, headers: { ...CACHING, ...headers } }));
   return {
     /** Opens the page for test `t`, which fails when the page reports a problem. A loop calls `close`, so that it can reuse one page. */
     async open(t, options = {}) {

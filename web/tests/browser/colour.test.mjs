@@ -10,7 +10,7 @@ import { test } from "node:test";
 import { DETAILED, useBrowser } from "./browser.mjs";
 import * as reader from "./reader.mjs";
 
-const { open } = useBrowser(DETAILED);
+const { open } = useBrowser({ ...DETAILED, screenshots: true });
 
 /** Where the pictures go that a person may want to look at. */
 const PICTURES = process.env.HIGHWATER_PICTURES ?? join(tmpdir(), "highwater-pictures");

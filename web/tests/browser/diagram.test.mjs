@@ -39,8 +39,11 @@ async function measureScenes({ slugs, settings, frameWidths, labelWidths, measur
     await shown;
     for (const width of [...frameWidths, ...labelWidths]) {
       await resize(width);
-      for (let scene = 1; scene <= figure.state.scenes; scene += 1) {
-        figure.go(scene);
+      // The figure has drawn its present scene for the new width.
+      const { scene: first, scenes: count } = figure.state;
+      for (let turn = 0; turn < count; turn += 1) {
+        const scene = 1 + ((first - 1 + turn) % count);
+        if (turn > 0) figure.go(scene);
         const [picture, caption] = figure.shadowRoot.querySelectorAll(".picture, .say");
         scenes.push({
           name: `${slug}?${settings}, scene ${scene}`,

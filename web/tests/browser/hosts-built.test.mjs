@@ -29,7 +29,7 @@ for (const id of ["vitepress", "reveal"]) {
       if (assets) cpSync(DIST, join(folder, assets), { recursive: true, filter: (path) => !/\.(br|gz)$/.test(path) });
       else run(command, folder);
     }
-    const [browser, server] = await Promise.all([launch(), serve(join(folder, generator.output), { prefix: "/notes/" })]);
+    const [browser, server] = await Promise.all([launch({ screenshots: false }), serve(join(folder, generator.output), { prefix: "/notes/" })]);
     t.after(() => Promise.all([browser.close(), server.close()]));
     const visit = await openSite(browser, generator, server.url);
     for (const [name, check] of Object.entries(CHECKS)) await t.test(name, () => check(visit));

@@ -4,11 +4,14 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 
+import { decode } from "fast-png";
+
 import { assertAccessible } from "./axe.mjs";
 import { DETAILED, useBrowser } from "./browser.mjs";
 import * as reader from "./reader.mjs";
 
 const { open } = useBrowser(DETAILED);
+const withScreenshots = useBrowser({ ...DETAILED, screenshots: true });
 
 const ANSWERS = ["why", "ask-records", "ask-danger", "ask-inspect", "comparing", "ask-table"];
 
@@ -45,10 +48,11 @@ for (const { width, theme, lang, motion, answer } of cells()) {
 }
 
 test("with reduced motion nothing moves between two steps", async (t) => {
-  const { page } = await open(t, { motion: "reduce", lang: "en", hash: "kip101-loss" });
-  await page.getByTestId("step").click();
+  const { page } = await withScreenshots.open(t, { motion: "reduce", lang: "en", hash: "kip101-loss" });
   const figure = page.getByTestId("figure");
+  await page.getByTestId("step").click();
   const before = await figure.screenshot();
+  assert.ok(new Set(decode(before).data).size > 100, "the screenshot is not blank");
   await page.evaluate(() => new Promise((done) => requestAnimationFrame(() => requestAnimationFrame(done))));
   assert.ok(before.equals(await figure.screenshot()));
 });

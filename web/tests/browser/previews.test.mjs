@@ -70,7 +70,7 @@ test("under a sub-path all addresses are absolute, and translations refer to eac
 });
 
 test("a copy at another address does not redirect to the published site", async (t) => {
-  const [browser, published] = await Promise.all([launch(), serve(folder(t))]);
+  const [browser, published] = await Promise.all([launch({ screenshots: false }), serve(folder(t))]);
   t.after(() => browser.close().then(() => published.close()));
   const site = publish(t, published.url);
   assert.equal(read(site, "robots.txt"), `Sitemap: ${published.url}sitemap.xml\n`);

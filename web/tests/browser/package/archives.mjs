@@ -71,7 +71,7 @@ for (const name of ["site", "embed"]) {
     mkdirSync(join(project, name));
     execFileSync("tar", ["-xzf", `highwater-${name}-${version}.tar.gz`, "-C", name], { cwd: project });
     const folder = join(project, name, "highwater");
-    const [browser, server] = await Promise.all([launch(), serve(folder, { prefix: "/blog/highwater/" })]);
+    const [browser, server] = await Promise.all([launch({ screenshots: false }), serve(folder, { prefix: "/blog/highwater/" })]);
     t.after(() => Promise.all([browser.close(), server.close()]));
 
     /** Failed requests are among the page's problems. */

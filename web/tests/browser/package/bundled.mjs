@@ -27,7 +27,7 @@ test("a bundled application under a sub-path shows the poster, plays the figure 
   write("app/index.html", `<!doctype html><meta charset="utf-8"><link rel="icon" href="data:,">
     <script type="module" src="app.js"></script>${new MarkdownIt().use(plugin).render(fence(GOOD, "controls=rf,min"))}`);
 
-  const [browser, server] = await Promise.all([launch(), serve(join(project, "app"), { prefix: "/blog/" })]);
+  const [browser, server] = await Promise.all([launch({ screenshots: false }), serve(join(project, "app"), { prefix: "/blog/" })]);
   t.after(() => Promise.all([browser.close(), server.close()]));
   const { page, problems } = await openPage(browser, server.url, { path: "", started: false });
   assert.equal(await page.getByAltText(CAPTION).evaluate((poster) => poster.naturalWidth), 768);

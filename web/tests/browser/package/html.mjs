@@ -58,7 +58,7 @@ test("a note with five figures is one file under 2 MB, however it was saved", (t
 });
 
 test("its captions stay text and its sliders work in Chromium, without a request", async (t) => {
-  const browser = await launch();
+  const browser = await launch({ screenshots: false });
   t.after(() => browser.close());
   const [page, requests] = [await browser.newPage({ offline: true }), []];
   page.on("request", (request) => request.url().startsWith("data:") || requests.push(request.url()));

@@ -74,7 +74,7 @@ test("a plugin's figure steps in either language without the module, unless its 
   const { default: plugin } = await importInstalled("highwater/markdown-it");
   command("assets", "stored/highwater");
   const html = new MarkdownIt().use(plugin, { script: "highwater/figure.js" }).render(fence("scenario acks-and-a-crash"));
-  const [server, browser] = await Promise.all([serve(join(project, "stored")), launch()]);
+  const [server, browser] = await Promise.all([serve(join(project, "stored")), launch({ screenshots: false })]);
   t.after(() => browser.close().then(server.close));
   const page = await browser.newPage({ reducedMotion: "reduce" });
   await page.route(/player_bg|figure\/engine/, (route) => route.abort());
@@ -91,7 +91,7 @@ test("a plugin's figure steps in either language without the module, unless its 
 
 test("a list drives a figure that a plugin has stored, while the module is withheld", async (t) => {
   const { default: plugin } = await importInstalled("highwater/markdown-it");
-  const [site, browser] = [await serve(DIST), await launch()];
+  const [site, browser] = [await serve(DIST), await launch({ screenshots: false })];
   t.after(() => Promise.all([browser.close(), site.close()]));
   const script = readFileSync(new URL("../../../../scenarios/hw-timeline-100.hw", import.meta.url), "utf8").replace("cluster ", "cluster names=A,B ");
   const items = LIST.map((item, index) => `${item} [(scene ${index + 2})](#scene-${index + 2})`).join("\n");
