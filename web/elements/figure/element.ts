@@ -327,6 +327,7 @@ export class FigureElement extends HTMLElement implements HighwaterFigure {
     this.applyTheme();
     if (onSlide) this.scheduleFit();
     this.classList.toggle("narrow", !onSlide && 0 < clientWidth && clientWidth < NARROW_BELOW_PX);
+    this.playback?.view.fitCaption();
     this.playback?.picture.resize();
   }
 }

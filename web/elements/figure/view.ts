@@ -83,10 +83,15 @@ export class View {
     const paragraph = element("p", {}, ...content);
     // A screen reader would read an equal caption again.
     const isSame = caption.childElementCount === 1 && paragraph.isEqualNode(caption.firstChild) && !paragraph.querySelector("button");
+    if (!isSame) caption.replaceChildren(paragraph);
+    this.fitCaption();
+  }
+
+  /** A long caption gets a smaller font instead of being clipped. */
+  fitCaption(): void {
+    const { caption } = this;
     const overflows = () => caption.clientHeight < caption.scrollHeight;
     caption.classList.remove("long", "longest");
-    if (!isSame) caption.replaceChildren(paragraph);
-    // A long caption gets a smaller font instead of being clipped.
     caption.classList.toggle("long", overflows());
     if (overflows()) caption.querySelector(".start")?.remove();
     caption.classList.toggle("longest", overflows());
