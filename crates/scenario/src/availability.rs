@@ -281,15 +281,17 @@ impl AvailabilityLog {
             StepKind::Load => self.changes.0.last().is_some_and(|(_, status)| !status.has_outage()),
             StepKind::Other => false,
         };
-        if !self.is_current && state.next_at().is_none_or(|next| state.now() < next) {
+        let ends_millisecond = || state.next_at().is_none_or(|next| state.now() < next);
+        if self.is_current {
+            debug_assert!(
+                !ends_millisecond() || self.changes.ends_with(Status::of(state)),
+                "replication has changed the status to {:?} at {} ms",
+                Status::of(state),
+                state.now()
+            );
+        } else if ends_millisecond() {
             self.evaluate(state);
         }
-        debug_assert!(
-            !self.is_current || self.changes.ends_with(Status::of(state)),
-            "replication has changed the status to {:?} at {} ms",
-            Status::of(state),
-            state.now()
-        );
     }
 
     /// Makes the next [`AvailabilityLog::note`] evaluate its state, whatever its step is.
