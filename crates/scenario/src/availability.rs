@@ -281,15 +281,14 @@ impl AvailabilityLog {
             StepKind::Load => self.changes.0.last().is_some_and(|(_, status)| !status.has_outage()),
             StepKind::Other => false,
         };
-        let ends_millisecond = || state.next_at().is_none_or(|next| state.now() < next);
         if self.is_current {
             debug_assert!(
-                !ends_millisecond() || self.changes.ends_with(Status::of(state)),
+                self.changes.ends_with(Status::of(state)),
                 "replication has changed the status to {:?} at {} ms",
                 Status::of(state),
                 state.now()
             );
-        } else if ends_millisecond() {
+        } else if state.next_at().is_none_or(|next| state.now() < next) {
             self.evaluate(state);
         }
     }

@@ -13,8 +13,8 @@ use crate::setup::WASM_TARGET;
 /// The files of `web/wasm/src/bin`.
 const MODULES: [&str; 5] = ["web", "analysis", "player", "editor", "cluster"];
 
-/// With gzip, these passes give modules as small as `-Oz` does, in a quarter of the time. Most other passes remove code that
-/// compresses better than what they add.
+/// With gzip, these passes give modules as small as `-O1` or `-Oz` does, in half the time of `-O1`.
+/// Most other passes remove code that compresses better than what they add.
 const WASM_OPT: &[&str] = &[
     "--optimize-level=1",
     "--shrink-level=1",

@@ -72,7 +72,7 @@ export function engine(dist: string): Plugin {
 function writeTypes(folder: string): void {
   const sources = [...Object.values(EXPORTS), "application-types", "error", "report", "settings", "types"].map(source);
   const web = join(repository, "web");
-  const flags = ["--ignoreConfig", "--declaration", "--emitDeclarationOnly", "--noCheck", "--noResolve", "--rootDir", web, "--outDir", join(folder, "types")];
+  const flags = ["--ignoreConfig", "--declaration", "--emitDeclarationOnly", "--isolatedDeclarations", "--noCheck", "--noResolve", "--rootDir", web, "--outDir", join(folder, "types")];
   execFileSync(process.execPath, [join(web, "node_modules/typescript/bin/tsc"), ...flags, ...sources], { stdio: "inherit" });
   cpSync(join(repository, "web/elements/figure/figure.d.ts"), join(folder, "types/elements/figure/figure.d.ts"));
 }

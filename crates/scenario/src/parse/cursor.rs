@@ -210,7 +210,7 @@ impl<'t> Cursor<'t> {
         self.optional_choice(choices).ok_or_else(|| self.unexpected(words(choices)))
     }
 
-    /// The same where another word is no error, so that no suggestion is searched for it.
+    /// Takes one of these words, if the next word is one. Another word is no error, so no suggestion is searched for it.
     pub(crate) fn optional_choice<T: Copy>(&mut self, choices: &[(&'static str, T)]) -> Option<T> {
         for (word, _) in choices {
             self.attempt(Alternative::Word(word));
