@@ -1,4 +1,4 @@
-//! The text of each handwritten function, in both languages, as one file that a reader can go through.
+//! The texts of handwritten functions, in both languages, as one file that a reader can go through.
 //!
 //! `UPDATE_EXPECT=1 cargo test --test messages texts::` writes `texts.txt` anew; a change
 //! of a sentence then shows as a difference of that file.

@@ -26,8 +26,11 @@ pub(super) fn set(cursor: &mut Cursor<'_>, names: &Names) -> Parsed<Action> {
 pub(super) fn alter_topic(cursor: &mut Cursor<'_>, names: &Names) -> Parsed<Command> {
     let topic = names.topic(cursor)?;
     let mut known = [Setting::of(Scope::Topic), Setting::of(Scope::SetTopic)].concat();
+    // `set` accepts only the settings that have a `TopicChange` below.
     known.retain(|(_, setting)| {
-        !matches!(setting, Setting::Partitions | Setting::ReplicationFactor)
+        use Setting::{MinInsyncReplicas, RecoveryStrategy, UncleanElection};
+        matches!(setting.row().field, Field::Log(_))
+            || matches!(setting, MinInsyncReplicas | UncleanElection | RecoveryStrategy)
     });
     // An editor learns the names from this attempt, also at the end of the line.
     _ = cursor.clone().choice(&known);
