@@ -45,6 +45,15 @@ for (const [width, height] of [[1366, 768], [768, 1024], [390, 664], [360, 640]]
   });
 }
 
+test("at 350 px, no link of the header is cut off", async (t) => {
+  for (const lang of ["en", "ko"]) {
+    const { page, close } = await open(t, { width: 350, lang });
+    await page.evaluate(() => document.fonts.ready);
+    assert.equal(await page.locator(".site-header nav:visible").evaluate((nav) => nav.scrollWidth - nav.clientWidth), 0, lang);
+    await close();
+  }
+});
+
 test("no picture or sentence of the playground scrolls inside the page", async (t) => {
   for (const [width, height] of [[390, 664], [768, 1024], [1366, 768]]) {
     for (const hash of ["playground?kafka=4.4&rf=5", "first-two-disks-die?kafka=4.4&rf=5&before=kafka=4.4", "second-partition"]) {
