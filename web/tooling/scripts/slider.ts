@@ -1,8 +1,8 @@
 // Compares two built sites in one run: the time from a move of a slider to the end of the frame that paints the new picture.
 //
-//   npm --prefix web run bench-slider -- OLD_DIST NEW_DIST [PATTERN]
+//   npm --prefix web run bench-slider -- OLD_DIST NEW_DIST [PATTERN [ROUNDS]]
 //
-// PATTERN is a regular expression for the rows to measure.
+// PATTERN is a regular expression for the rows to measure. Each of a row's ROUNDS measures both sites in new pages.
 
 import { resolve } from "node:path";
 
@@ -23,7 +23,6 @@ const RUNS = [
 ];
 const TABLE = "the table for two setups of six brokers";
 const DISTANT = "1";
-const PAGES = 4;
 /** The time for which a user looks at a result before the next step. */
 const IDLE_MS = 900;
 const COLUMNS = {
@@ -33,7 +32,10 @@ const COLUMNS = {
   drag: "a drag through four positions",
   pause: "the longest pause while idle",
 };
-type Times = Record<keyof typeof COLUMNS, number[]>;
+type Column = keyof typeof COLUMNS;
+type Times = Record<Column, number[]>;
+/** The times of the old site and of the new one, measured directly after each other. */
+type Round = Times[];
 
 const move = (page: Page, value: string) => page.getByTestId("rf").evaluate(async (input: HTMLInputElement, value) => {
   // A browser delivers the moves of a drag at the start of a frame.
@@ -120,38 +122,63 @@ async function measureTable(host: Host): Promise<number> {
   return time;
 }
 
+/** The sites take turns to be first, so that the order of the pages favours neither. */
+const inOrder = (round: number) => round % 2 ? [1, 0] : [0, 1];
+
+async function measureRound(round: number, hash: string, values: string[]): Promise<Round> {
+  const times = hosts.map((): Times => ({ neighbour: [], distant: [], visited: [], drag: [], pause: [] }));
+  for (const measure of [measureSteps, measureDrag]) {
+    for (const site of inOrder(round)) {
+      const page = await open(hosts[site], hash);
+      await measure(page, values, times[site]);
+      await page.close();
+    }
+  }
+  return times;
+}
+
 const median = (times: number[]) => times.sort((a, b) => a - b)[Math.floor(times.length / 2)];
+const mean = (values: number[]) => values.reduce((sum, value) => sum + value) / values.length;
 
 function change(times: number[][]): string {
   const [old, now] = times.map(median);
   return `${old.toFixed(0)} → ${now.toFixed(0)} ms (${(now / old).toFixed(2)}×)`;
 }
 
-const [oldDist, newDist, pattern = ""] = process.argv.slice(2);
-if (!newDist) throw new Error("usage: slider.ts OLD_DIST NEW_DIST [PATTERN]");
+/** The geometric mean of the rounds' ratios, with two standard errors on each side: about a 95% confidence interval. */
+function overallChange(rounds: Round[], columns: Column[]): string {
+  const level = (times: Times) => mean(columns.map((column) => mean(times[column].map(Math.log))));
+  const changes = rounds.map(([old, now]) => level(now) - level(old));
+  const average = mean(changes);
+  const error = Math.sqrt(mean(changes.map((value) => (value - average) ** 2)) / (changes.length - 1));
+  const [low, ratio, high] = [-2, 0, 2].map((errors) => Math.exp(average + errors * error).toFixed(3));
+  return `${ratio}× (${low} to ${high})`;
+}
+
+const [oldDist, newDist, pattern = "", roundsText = "4"] = process.argv.slice(2);
+const roundsPerRow = Number(roundsText);
+if (!newDist || !(roundsPerRow > 0 && roundsPerRow % 2 === 0)) throw new Error("usage: slider.ts OLD_DIST NEW_DIST [PATTERN [ROUNDS]], with an even number of ROUNDS");
 const hosts = await Promise.all([oldDist, newDist].map((dist) => Host.start(resolve(process.env.INIT_CWD ?? ".", dist))));
 const browser = await launch();
-const columns = Object.keys(COLUMNS) as (keyof Times)[];
+const columns = Object.keys(COLUMNS) as Column[];
+const allRounds: Round[] = [];
 console.log(`| run | ${Object.values(COLUMNS).join(" | ")} |\n|---|${"--:|".repeat(columns.length)}`);
 for (const { name, hash, values } of RUNS) {
   if (!new RegExp(pattern).test(name)) continue;
-  const sites = hosts.map((host) => ({ host, times: { neighbour: [], distant: [], visited: [], drag: [], pause: [] } }));
-  for (let count = 0; count < PAGES; count += 1) {
-    for (const measure of [measureSteps, measureDrag]) {
-      for (const { host, times } of sites) {
-        const page = await open(host, hash);
-        await measure(page, values, times);
-        await page.close();
-      }
-    }
-  }
-  const cells = columns.map((column) => change(sites.map(({ times }) => times[column])));
+  const rounds: Round[] = [];
+  for (let round = 0; round < roundsPerRow; round += 1) rounds.push(await measureRound(round, hash, values));
+  const cells = columns.map((column) => change(hosts.map((_, site) => rounds.flatMap((times) => times[site][column]))));
   console.log(`| ${name} | ${cells.join(" | ")} |`);
+  allRounds.push(...rounds);
+}
+if (allRounds.length > 0) {
+  console.log(`| all runs | ${columns.map((column) => overallChange(allRounds, [column])).join(" | ")} |`);
+  console.log(`\nall moves, in ${allRounds.length} rounds: ${overallChange(allRounds, ["neighbour", "distant", "visited", "drag"])}`);
 }
 if (new RegExp(pattern).test(TABLE)) {
   const times = hosts.map((): number[] => []);
-  for (let count = 0; count < 2 * PAGES; count += 1) {
-    for (const [index, host] of hosts.entries()) times[index].push(await measureTable(host));
+  for (let round = 0; round < 2 * roundsPerRow; round += 1) {
+    for (const site of inOrder(round)) times[site].push(await measureTable(hosts[site]));
   }
   console.log(`\n${TABLE}: ${change(times)}`);
 }
