@@ -77,11 +77,11 @@ pub struct Caption {
     pub kind: Kind,
 }
 
-/// The last position up to this one with a milestone or a caption of the script.
+/// The last position up to this one with a milestone or an author's caption.
 #[must_use]
 pub fn last_captioned(run: &Timeline, milestones: &[Milestone], position: usize) -> usize {
     let milestone = milestones.iter().rfind(|it| it.from < position);
-    let scripted = run.captions().rfind(|it| it.position <= position);
+    let scripted = run.captions().rfind(|it| it.position <= position && it.text.is_some());
     milestone.map(|it| it.to.min(position)).max(scripted.map(|it| it.position)).unwrap_or(0)
 }
 
@@ -108,8 +108,11 @@ impl Caption {
         let event = generated.event.and_then(|id| run.event(id));
         let stays =
             level == Level::Lesson && event.is_some_and(|it| is_beside_groups(run.last(), it));
-        let mut told =
-            run.captions().filter(|it| it.position == position || stays && it.position < position);
+        // A caption without its author's text is a summary of the state, which traffic outdates while it is shown.
+        let mut told = run
+            .captions()
+            .filter(|it| level != Level::Milestones || it.text.is_some())
+            .filter(|it| it.position == position || stays && it.position < position);
         let Some(scripted) = (if stays { told.next_back() } else { told.next() }) else {
             return generated;
         };

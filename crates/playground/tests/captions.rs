@@ -7,11 +7,14 @@ use highwater_messages::Lang;
 use highwater_messages::playground::Text;
 use highwater_playground::actions::{Action, broker_menu, client_menu};
 use highwater_playground::caption::{Caption, Level, last_captioned};
+use highwater_playground::intent::Intent;
 use highwater_playground::milestones::{self, Milestone};
 use highwater_playground::playback::Playback;
 use highwater_scenario::failures::{self, Failure};
 use highwater_scenario::model::Scenario;
 use highwater_scenario::{Settings, Timeline};
+
+use crate::intents::open;
 
 /// A cluster in which every action of the menus applies to something.
 const CLUSTER: &str = "scenario x
@@ -100,5 +103,16 @@ fn only_a_run_without_a_fault_has_no_milestone() {
         assert_eq!(found.is_empty(), failure.name == failures::HEALTHY, "{}", failure.name);
         // The page opens before the first one.
         assert!(found.iter().all(|it| it.at > 0), "{}", failure.name);
+    }
+}
+
+#[test]
+fn a_script_caption_without_its_text_leaves_no_outdated_count_below_the_picture() {
+    // With one replica there is no follower to stop, so the author's text does not apply.
+    let at = |time| open("long-maintenance?kafka=4.4&rf=1", [Intent::SeekTime(time)]);
+    assert!(at(0).timeline().captions().any(|caption| caption.text.is_none()));
+    let before = at(2_000).now().sentence.clone();
+    for time in [5_000, 10_000, 15_000] {
+        assert_eq!(at(time).now().sentence, before, "at {time} ms");
     }
 }
