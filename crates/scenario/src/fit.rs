@@ -31,9 +31,11 @@ impl Scenario {
     pub fn fit(&self, overrides: &Settings) -> Fit {
         let overrides = &overrides.with_fast_forward(None);
         let in_version = |side: Settings| overrides.of_version().over(&side.without_version());
+        let mut other_versions =
+            self.authored().filter_map(|side| Some(in_version(side)).filter(|it| *it != side));
         if self.authored().any(|side| self.plays_alike(&side, overrides)) {
             Fit::Authored
-        } else if self.authored().any(|side| self.plays_alike(&in_version(side), overrides)) {
+        } else if other_versions.any(|side| self.plays_alike(&side, overrides)) {
             Fit::OtherGeneration
         } else {
             Fit::Changed

@@ -139,6 +139,18 @@ const SLOTS: ([Option<u8>; ROWS.len()], usize) = {
     (slots, count)
 };
 
+/// The setting of each of those indexes.
+const OVERRIDABLE: [Setting; SLOTS.1] = {
+    let (mut settings, mut row) = ([Setting::Generation; _], 0);
+    while row < ROWS.len() {
+        if let Some(slot) = SLOTS.0[row] {
+            settings[slot as usize] = Setting::ALL[row];
+        }
+        row += 1;
+    }
+    settings
+};
+
 /// Settings in place of a scenario's own. What is not given stays as the scenario has it.
 ///
 /// ```
@@ -232,7 +244,7 @@ impl Settings {
     /// The settings that are given, in the order of the table.
     #[doc(hidden)]
     pub fn iter(&self) -> impl Iterator<Item = (Setting, u32)> {
-        Setting::ALL.iter().filter_map(|setting| Some((*setting, self.get(*setting)?)))
+        OVERRIDABLE.iter().zip(&self.0).filter_map(|(setting, value)| Some((*setting, (*value)?)))
     }
 
     /// Only those of these settings that pass a test.

@@ -1,11 +1,11 @@
 //! What somebody has to bring back before a stopped partition can work again. No timeout ends such an outage.
 
 use highwater_engine::{Cluster, Node, PartitionId};
+use highwater_protocol::BrokerSet;
 use highwater_protocol::control::RackId;
 use highwater_protocol::leader::effective_min_isr;
 use highwater_protocol::produce::{Acks, admit};
 use highwater_protocol::quorum::is_majority;
-use highwater_protocol::{BrokerId, BrokerSet};
 
 /// What has to return.
 #[doc(hidden)]
@@ -45,11 +45,13 @@ impl Repair {
                 && needs(&|node| is_down(cluster, node) && !is_inside(&node)).is_none()
         };
         let rack = config.distinct_racks().map(|(rack, _)| rack).find(is_enough);
+        let Some(rack) = rack else { return Some(repair) };
         let holds_majority = repair == Repair::Quorum;
-        let is_away = |id: &BrokerId| is_down(cluster, Node::Broker(*id));
-        let is_below_minimum =
-            stopped.iter().any(|id| missing_for_minimum(cluster, *id, acks, &is_away) > Some(0));
-        Some(rack.map_or(repair, |rack| Repair::Rack { rack, holds_majority, is_below_minimum }))
+        let is_below_minimum = stopped.iter().any(|id| {
+            let down = replicas_away(cluster, *id, &|node| is_down(cluster, node));
+            missing_for_minimum(cluster, *id, acks, down) > Some(0)
+        });
+        Some(Repair::Rack { rack, holds_majority, is_below_minimum })
     }
 
     /// This repair, or an earlier one of the same outage that needed all of these brokers and more. Naming only the
@@ -91,13 +93,19 @@ fn needs(
     {
         return Some(Repair::Quorum);
     }
-    let is_away = |id: &BrokerId| is_away(Node::Broker(*id));
-    let all = Vec::from_iter(stopped.iter().filter_map(|id| brokers(cluster, *id, acks, &is_away)));
+    let lacks =
+        |id: &PartitionId| brokers(cluster, *id, acks, replicas_away(cluster, *id, is_away));
+    let all = Vec::from_iter(stopped.iter().filter_map(lacks));
     // A broker that one partition can't do without says more than a choice for another.
     let without_choice = all.iter().filter(|(down, needed)| down.len() == *needed);
-    let down = BrokerSet::from_iter(without_choice.flat_map(|(down, _)| down.iter()));
+    let down = without_choice.map(|(down, _)| *down).fold(BrokerSet::default(), BrokerSet::union);
     let (down, needed) = if down.is_empty() { *all.first()? } else { (down, down.len()) };
     Some(Repair::Brokers { down, needed })
+}
+
+fn replicas_away(cluster: &Cluster, id: PartitionId, is_away: &dyn Fn(Node) -> bool) -> BrokerSet {
+    let replicas = cluster.registration(id).map_or(&[][..], |partition| &partition.replicas);
+    replicas.iter().copied().filter(|id| is_away(Node::Broker(*id))).collect()
 }
 
 /// The brokers that a partition lacks for its minimum or for an election, and how many of them it needs.
@@ -105,13 +113,14 @@ fn brokers(
     cluster: &Cluster,
     id: PartitionId,
     acks: Acks,
-    is_away: &dyn Fn(&BrokerId) -> bool,
+    down: BrokerSet,
 ) -> Option<(BrokerSet, usize)> {
-    let partition = cluster.registration(id)?;
-    let down = BrokerSet::from_iter(partition.replicas.iter().copied().filter(is_away));
-    let for_minimum = missing_for_minimum(cluster, id, acks, is_away)?;
-    let candidates = partition.leader_candidates(cluster.elects_uncleanly(id));
-    if for_minimum <= 1 && !candidates.is_empty() && candidates.iter().all(|it| is_away(&it)) {
+    if down.is_empty() {
+        return None;
+    }
+    let for_minimum = missing_for_minimum(cluster, id, acks, down)?;
+    let candidates = cluster.registration(id)?.leader_candidates(cluster.elects_uncleanly(id));
+    if for_minimum <= 1 && !candidates.is_empty() && candidates.minus(down).is_empty() {
         return Some((candidates, 1));
     }
     (for_minimum > 0).then_some((down, for_minimum))
@@ -122,10 +131,9 @@ fn missing_for_minimum(
     cluster: &Cluster,
     id: PartitionId,
     acks: Acks,
-    is_away: &dyn Fn(&BrokerId) -> bool,
+    down: BrokerSet,
 ) -> Option<usize> {
-    let replicas = &cluster.registration(id)?.replicas;
-    let down = replicas.iter().filter(|id| is_away(id)).count();
+    let (replicas, down) = (&cluster.registration(id)?.replicas, down.len());
     let minimum = cluster.min_insync_replicas(id).into();
     let minimum = effective_min_isr(minimum, replicas.len(), cluster.kafka());
     (0..=down).find(|more| admit(acks, replicas.len() - down + more, minimum).is_ok())
