@@ -54,6 +54,16 @@ test("at 350 px, no link of the header is cut off", async (t) => {
   }
 });
 
+test("on a phone, the menus below the picture fit the page", async (t) => {
+  for (const [width, lang] of [[390, "ko"], [350, "en"]]) {
+    const { page, close } = await open(t, { width, lang, hash: "long-maintenance?kafka=4.4&rf=1" });
+    await page.locator(".further .shape").waitFor();
+    await page.evaluate(() => document.fonts.ready);
+    assert.equal(await page.evaluate(() => document.documentElement.scrollWidth), width, lang);
+    await close();
+  }
+});
+
 test("no picture or sentence of the playground scrolls inside the page", async (t) => {
   for (const [width, height] of [[390, 664], [768, 1024], [1366, 768]]) {
     for (const hash of ["playground?kafka=4.4&rf=5", "first-two-disks-die?kafka=4.4&rf=5&before=kafka=4.4", "second-partition"]) {
