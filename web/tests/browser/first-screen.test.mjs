@@ -71,9 +71,11 @@ test("no picture or sentence of the playground scrolls inside the page", async (
       await reader.shown(page);
       const parts = page.locator(".figure, .figure div");
       assert.ok(await parts.count() > 5);
-      const scrolling = await parts.evaluateAll((all) => (
-        all.filter((it) => getComputedStyle(it).overflowY !== "visible" && it.scrollHeight > it.clientHeight + 1).map((it) => it.className)
-      ));
+      const scrolling = await parts.evaluateAll(async (all) => {
+        // A worker's result can change the frame at any time, and the picture is fitted in the next rendering step.
+        await new Promise((resolve) => new ResizeObserver(resolve).observe(document.body));
+        return all.filter((it) => getComputedStyle(it).overflowY !== "visible" && it.scrollHeight > it.clientHeight + 1).map((it) => it.className);
+      });
       assert.deepEqual(scrolling, [], `${hash} at ${width} px`);
       await close();
     }
