@@ -1,5 +1,6 @@
 //! Why the controller wrote what it wrote.
 
+use highwater_engine::PartitionId;
 use highwater_engine::event::{ElectedFrom, IsrChangedBy};
 use highwater_protocol::BrokerId;
 use highwater_protocol::ErrorCode;
@@ -44,6 +45,17 @@ pub(super) fn elected(lang: Lang, from: ElectedFrom) -> &'static str {
 }
 
 impl Teller<'_> {
+    pub(super) fn created(&self, partition: PartitionId, replicas: &[BrokerId]) -> Sentence {
+        let known = self.cluster.registration(partition);
+        let leader = known.and_then(|known| known.leader).map_or(0, |id| id.0);
+        if self.cluster.config().partition(partition).is_some_and(|(topic, _)| {
+            topic.assignments[0].is_empty() || topic.assignments.len() == 1
+        }) {
+            return sentence!(self.locale, TopicCreated { replicas, leader });
+        }
+        sentence!(self.locale, PartitionCreated { replicas, leader })
+    }
+
     pub(super) fn election_refused(&self, error: ErrorCode) -> Sentence {
         match error {
             ErrorCode::ElectionNotNeeded => sentence!(self.locale, ElectionNotNeeded { error }),

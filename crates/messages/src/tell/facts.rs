@@ -2,7 +2,7 @@
 //!
 //! There is no wildcard, so a new fact needs its sentence. What takes more than a line is in the module of its family.
 
-use highwater_engine::event::{Fact, HighWatermarkCause, RemovedBy};
+use highwater_engine::event::Fact;
 use highwater_engine::idempotence::Idempotence;
 use highwater_engine::{Node, Stop};
 use highwater_protocol::ErrorCode;
@@ -91,16 +91,9 @@ impl Teller<'_> {
             Fact::EpochAsked { follower, leader, epoch, .. } => {
                 sentence!(locale, EpochAsked { follower, leader, epoch })
             }
-            Fact::EpochAnswered { leader, asked, answer, .. } => match answer {
-                Some(at) if at.epoch == *asked => {
-                    sentence!(locale, EpochEndsAt { leader, epoch: at.epoch, end: at.end })
-                }
-                Some(at) => {
-                    let (epoch, end) = (at.epoch, at.end);
-                    sentence!(locale, EpochUnknownEndsAt { leader, asked, epoch, end })
-                }
-                None => sentence!(locale, EpochUnknown { leader, asked }),
-            },
+            Fact::EpochAnswered { leader, asked, answer, .. } => {
+                self.epoch_answered(*leader, *asked, *answer)
+            }
             Fact::Replicated { broker, from, to, .. } => {
                 sentence!(
                     locale,
@@ -111,30 +104,11 @@ impl Teller<'_> {
                 sentence!(locale, Settled { broker, leo: log_end })
             }
             Fact::Removed { partition, broker, by, from, to } => {
-                let records = self.removed(*partition, *broker, *from, *to);
-                match by {
-                    RemovedBy::PowerCut => {
-                        sentence!(locale, PowerCut { broker, records: &records })
-                    }
-                    RemovedBy::Cut(rule) if from == to => {
-                        replication::nothing_cut(locale, *broker, *to, *rule)
-                    }
-                    RemovedBy::Cut(rule) => Sentence::new(
-                        text!(locale, Cut { broker, records: &records }),
-                        replication::why_cut(locale.lang, *to, *rule),
-                    ),
-                }
+                self.records_removed(*partition, *broker, *by, *from, *to)
             }
-            Fact::HighWatermarkMoved { partition, broker, from, to, cause } => match cause {
-                HighWatermarkCause::LeaderMinimum { .. } => {
-                    sentence!(locale, LeaderHw { broker, from, to })
-                }
-                HighWatermarkCause::FollowerResponse { leader_value: leaders_hw } => {
-                    let replica = self.cluster.replica(*broker, *partition);
-                    let leo = replica.map_or(*to, |replica| replica.log.end());
-                    sentence!(locale, FollowerHw { broker, from, to, leaders_hw, leo })
-                }
-            },
+            Fact::HighWatermarkMoved { partition, broker, from, to, cause } => {
+                self.high_watermark_moved(*partition, *broker, *from, *to, cause)
+            }
             Fact::LastStable { broker, at: lso, high_watermark: hw, .. } if lso < hw => {
                 sentence!(locale, LastStableBehind { broker, lso, hw })
             }
@@ -179,16 +153,7 @@ impl Teller<'_> {
                 }
                 sentence!(locale, Moving { adding, removing })
             }
-            Fact::PartitionCreated { partition, replicas } => {
-                let known = self.cluster.registration(*partition);
-                let leader = known.and_then(|known| known.leader).map_or(0, |id| id.0);
-                if self.cluster.config().partition(*partition).is_some_and(|(topic, _)| {
-                    topic.assignments[0].is_empty() || topic.assignments.len() == 1
-                }) {
-                    return sentence!(locale, TopicCreated { replicas, leader });
-                }
-                sentence!(locale, PartitionCreated { replicas, leader })
-            }
+            Fact::PartitionCreated { partition, replicas } => self.created(*partition, replicas),
             Fact::CopyDeleted { broker, .. } => sentence!(locale, CopyDeleted { broker }),
             Fact::TimeSkipped { time } => {
                 sentence!(locale, TimeSkipped { time: &estimate(locale.lang, *time) })

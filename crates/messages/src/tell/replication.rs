@@ -1,9 +1,10 @@
-//! Records that disappear, and log ends that a high watermark is the minimum of.
+//! The sentences of replication: the end of an epoch, records that disappear, and the high watermark.
 
-use highwater_engine::event::HeldBack;
+use highwater_engine::event::{HeldBack, HighWatermarkCause, RemovedBy};
 use highwater_engine::{Cluster, PartitionId};
+use highwater_protocol::epoch_cache::EpochEnd;
 use highwater_protocol::follower::CutRule;
-use highwater_protocol::{BrokerId, BrokerSet, ErrorCode, Offset, RecordId};
+use highwater_protocol::{BrokerId, BrokerSet, ErrorCode, LeaderEpoch, Offset, RecordId};
 
 use super::{Sentence, Teller};
 use crate::Locale;
@@ -12,14 +13,66 @@ use crate::keys::Key;
 use crate::lang::Lang;
 
 impl Teller<'_> {
-    /// What disappeared from a copy in `[to, from)`: by name if it is little.
-    pub(super) fn removed(
+    pub(super) fn epoch_answered(
         &self,
-        id: PartitionId,
-        home: BrokerId,
+        leader: BrokerId,
+        asked: LeaderEpoch,
+        answer: Option<EpochEnd>,
+    ) -> Sentence {
+        let locale = self.locale;
+        match answer {
+            Some(EpochEnd { epoch, end }) if epoch == asked => {
+                sentence!(locale, EpochEndsAt { leader, epoch, end })
+            }
+            Some(EpochEnd { epoch, end }) => {
+                sentence!(locale, EpochUnknownEndsAt { leader, asked, epoch, end })
+            }
+            None => sentence!(locale, EpochUnknown { leader, asked }),
+        }
+    }
+
+    pub(super) fn high_watermark_moved(
+        &self,
+        partition: PartitionId,
+        broker: BrokerId,
         from: Offset,
         to: Offset,
-    ) -> String {
+        cause: &HighWatermarkCause,
+    ) -> Sentence {
+        let locale = self.locale;
+        match cause {
+            HighWatermarkCause::LeaderMinimum { .. } => {
+                sentence!(locale, LeaderHw { broker, from, to })
+            }
+            HighWatermarkCause::FollowerResponse { leader_value: leaders_hw } => {
+                let replica = self.cluster.replica(broker, partition);
+                let leo = replica.map_or(to, |replica| replica.log.end());
+                sentence!(locale, FollowerHw { broker, from, to, leaders_hw, leo })
+            }
+        }
+    }
+
+    pub(super) fn records_removed(
+        &self,
+        partition: PartitionId,
+        broker: BrokerId,
+        by: RemovedBy,
+        from: Offset,
+        to: Offset,
+    ) -> Sentence {
+        let (locale, records) = (self.locale, self.removed(partition, broker, from, to));
+        match by {
+            RemovedBy::PowerCut => sentence!(locale, PowerCut { broker, records: &records }),
+            RemovedBy::Cut(rule) if from == to => nothing_cut(locale, broker, to, rule),
+            RemovedBy::Cut(rule) => Sentence::new(
+                text!(locale, Cut { broker, records: &records }),
+                why_cut(locale.lang, to, rule),
+            ),
+        }
+    }
+
+    /// What disappeared from a copy in `[to, from)`: by name if it is little.
+    fn removed(&self, id: PartitionId, home: BrokerId, from: Offset, to: Offset) -> String {
         const NAMES_MAX: usize = 3;
         let (locale, offsets) = (self.locale, TextValue::Offsets(to.0, from.0));
         let ledger = self.cluster.ledger();
@@ -88,7 +141,7 @@ pub(super) fn refused(lang: Lang, error: ErrorCode) -> &'static str {
 }
 
 /// Why a follower's log ends here now.
-pub(super) fn why_cut(lang: Lang, end: Offset, rule: CutRule) -> String {
+fn why_cut(lang: Lang, end: Offset, rule: CutRule) -> String {
     match rule {
         CutRule::OwnHighWatermark => text!(lang, CutOwnHighWatermark { hw: end }),
         CutRule::HighWatermarkForLackOfEpoch => text!(lang, CutNoEpoch { hw: end }),
@@ -100,12 +153,7 @@ pub(super) fn why_cut(lang: Lang, end: Offset, rule: CutRule) -> String {
 }
 
 /// A follower looked and found its log right.
-pub(super) fn nothing_cut(
-    locale: &Locale,
-    broker: BrokerId,
-    leo: Offset,
-    rule: CutRule,
-) -> Sentence {
+fn nothing_cut(locale: &Locale, broker: BrokerId, leo: Offset, rule: CutRule) -> Sentence {
     let why = match rule {
         CutRule::OwnHighWatermark | CutRule::HighWatermarkForLackOfEpoch => {
             text!(locale, NothingAboveHw)
