@@ -12,8 +12,9 @@
 //!
 //! 1. Write its entry in `crates/catalog/en.txt`, with the names of its values, and at the same place in
 //!    `crates/catalog/ko.txt`; the top of these files says how. Then run `cargo xtask generate`.
-//! 2. A key with a prefix from `build.rs` is a function already: `DecisionUnknown` is `decisions::unknown`. Otherwise use `sentence!(lang, Key { value, other: expression })`, or `text!` where there
-//!    is no explanation. A text that names a broker takes a `Locale` in place of `lang`. A label gets a row in `label/` instead.
+//! 2. A key with a prefix from `build.rs` is a function already: `DecisionUnknown` is `decisions::unknown`. Otherwise add a row to the `messages!` of its module, or use
+//!    `sentence!(lang, Key { value, other: expression })` if it has an explanation and `text!` if it has none.
+//!    A text that names a broker takes a `Locale` in place of `lang`. A label gets a row in `label/` instead.
 //! 3. Show it in `tests/texts`, and read what `UPDATE_EXPECT=1 cargo test --test messages` makes of it.
 //!
 //! A name that a key doesn't have ends the build: in a file of words with its line, in the code at its
