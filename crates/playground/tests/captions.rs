@@ -14,7 +14,7 @@ use highwater_scenario::failures::{self, Failure};
 use highwater_scenario::model::Scenario;
 use highwater_scenario::{Settings, Timeline};
 
-use crate::intents::open;
+use crate::intents::{open, result, set};
 
 /// A cluster in which every action of the menus applies to something.
 const CLUSTER: &str = "scenario x
@@ -115,4 +115,16 @@ fn a_script_caption_without_its_text_leaves_no_outdated_count_below_the_picture(
     for time in [5_000, 10_000, 15_000] {
         assert_eq!(at(time).now().sentence, before, "at {time} ms");
     }
+}
+
+#[test]
+fn pictures_of_different_faults_say_so_before_the_result() {
+    let moved = |to| open("long-maintenance?kafka=4.4", [set(to), Intent::SeekTime(15_000)]);
+    let mut store = moved("rf=1");
+    let notice = store.other_faults().expect("one replica has no follower to stop");
+    store.apply(Intent::ToResult);
+    assert!(result(&store).contains(&notice), "{}", result(&store));
+    assert_eq!(store.other_faults(), None);
+    let comparable = moved("rf=2");
+    assert!(comparable.before_run().is_some() && comparable.other_faults().is_none());
 }

@@ -1,6 +1,7 @@
 //! Playing a run up to its result, and what that result says.
 
 use highwater_assessment::assessment::ResultLine;
+use highwater_assessment::comparison::NotComparable;
 use highwater_messages::{moments, result as words};
 use highwater_protocol::KafkaVersion;
 use highwater_storyboard::cause::{DecisionKind, Question};
@@ -42,6 +43,13 @@ impl Store {
             && self.challenge.is_none()
             && !self.options.detailed
             && !self.options.embed
+    }
+
+    /// That the two pictures show different faults, until the result says so. A run that is spared a fault looks safer.
+    #[must_use]
+    pub fn other_faults(&self) -> Option<String> {
+        let reason = self.result().filter(|_| !self.is_held())?.comparison()?.not_comparable?;
+        (reason == NotComparable::OtherFaults).then(|| reason.text(self.lang))
     }
 
     /// The lines of the result, while playback holds there.

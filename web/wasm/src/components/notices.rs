@@ -54,6 +54,7 @@ pub(crate) fn Notices(ui: &Ui) -> Html {
     ];
     let remarks: Vec<String> = skipped
         .into_iter()
+        .chain(store.other_faults())
         .chain(store.runs().remarks(&kinds, &store.derived().assessment.outcome, lang))
         .chain(
             shape::decisive_controller_racks(store.timeline().last(), lang)
