@@ -10,7 +10,8 @@ use highwater_scenario::model::Scenario;
 use highwater_scenario::{FrameCause, Held, ScriptEnd, Settings, Timeline, failures, library};
 use rayon::prelude::*;
 
-const RELEASES: [&str; 6] = ["fdaeafd", "588ab220", "06841c04", "e6668579", "d00cf315", "ede79da1"];
+const RELEASES: [&str; 7] =
+    ["fdaeafd", "588ab220", "06841c04", "e6668579", "d00cf315", "ede79da1", "d0932af8"];
 
 fn folder(release: &str) -> PathBuf {
     Path::new(env!("CARGO_MANIFEST_DIR")).join("../../stored-data").join(release)
@@ -102,7 +103,8 @@ fn links_keep_their_statements_their_settings_their_times_and_their_outcome() {
         let (run, _) = link.play(Rc::clone(&scenario)).expect(address);
         let before = link.before.take();
         let settings = before.as_ref().map(|before| before.settings.into());
-        let opened = Link { text: None, before: settings, ..link.clone() }.write();
+        let pinned = link.pinned.as_ref().map(|pinned| pinned.settings.into());
+        let opened = Link { text: None, before: settings, pinned, ..link.clone() }.write();
         let mut pin = vec![opened.split_once('?').unwrap_or_default().1.to_owned(), run_pin(&run)];
         pin.extend(link.text.is_some().then(|| statements(&scenario)));
         if let Some(before) = before {
@@ -110,6 +112,7 @@ fn links_keep_their_statements_their_settings_their_times_and_their_outcome() {
             let before = before.beside(&scenario).playing(&scenario);
             pin.push(run_pin(&Timeline::run(before.scenario, before.settings).expect(address)));
         }
+        pin.extend(link.pinned.iter().filter_map(|it| it.cluster.as_deref().map(statements)));
         pin.extend(link.notes.iter().map(|note| format!("{note:?}")));
         pin.join("\t")
     });

@@ -2,7 +2,7 @@
 
 import { readFileSync } from "node:fs";
 
-export const RELEASES = ["fdaeafd", "588ab220", "06841c04", "e6668579", "d00cf315", "ede79da1"];
+export const RELEASES = ["fdaeafd", "588ab220", "06841c04", "e6668579", "d00cf315", "ede79da1", "d0932af8"];
 
 export const releasedBytes = (release, name) => readFileSync(new URL(`../../../stored-data/${release}/${name}`, import.meta.url));
 
