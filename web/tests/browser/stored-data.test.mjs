@@ -123,6 +123,31 @@ test("Markdown with pictures opens with its figures, their statements and its im
   ].join("\n\n"));
 });
 
+test("a note with names, moments and links to scenes opens whole, as a draft and as Markdown with pictures", async (t) => {
+  const storage = JSON.parse(released("d0932af8", "storage.json"));
+  const { text } = JSON.parse(Object.values(storage)[0]);
+  const archive = { name: "note.zip", mimeType: "application/zip", buffer: releasedBytes("d0932af8", "with-pictures.zip") };
+  for (const isDraft of [true, false]) {
+    const prepare = (page) => page.addInitScript((entries) => window === window.top && Object.assign(localStorage, entries), isDraft ? storage : {});
+    const { page, close } = await open(t, { prepare, path: "write.html", lang: "en", started: false, pool: null });
+    if (!isDraft) await page.locator("[type=file]").setInputFiles(archive);
+    const preview = page.frameLocator("iframe");
+    await preview.locator("h1", { hasText: "복제 경계(boundary)입니다" }).waitFor();
+    await preview.getByRole("button", { name: "acks=1", pressed: true }).waitFor();
+    assert.equal(await preview.locator("highwater-figure").evaluate((figure) => figure.state.scene), 2);
+    await page.getByText("No problems").waitFor();
+    const body = (markdown) => markdown.replace(/.*/, "").trim();
+    assert.equal(body((await download(page, "Save Markdown")).content.toString()), body(text));
+    for (const [scene, caption] of [[4, "브로커 A가 비정상 종료"], [3, "pay1의 ack를 받았습니다(acks=1)"], [2, "pay1을 브로커 A에 보냈습니다"]]) {
+      await preview.getByRole("link", { name: `(장면 ${scene})` }).click();
+      await preview.locator(".say", { hasText: caption }).waitFor();
+    }
+    await preview.getByRole("link", { name: "브로커 B" }).hover();
+    await preview.locator(".d-row.pointed", { hasText: "브로커 B" }).waitFor();
+    await close();
+  }
+});
+
 test("the figure keeps its attributes, methods and events", async (t) => {
   const body = `<!doctype html><title>A note</title><link rel="icon" href="data:,">
     <highwater-figure scenario="two-crashes" scene="2" side="2" lang="en" theme="dark"></highwater-figure>
