@@ -3,25 +3,17 @@
 use std::fmt::Write;
 use std::rc::Rc;
 
-use highwater_cluster_check::cluster::{self, TopicDurability};
-use highwater_cluster_check::files::Input;
-use highwater_cluster_check::inputs::{self, Checked};
 use highwater_messages::{Lang, my_app as words};
-use highwater_protocol::control::UncleanElection;
 use highwater_protocol::version::Release;
 use highwater_protocol::{KafkaVersion, internal_topics, sender};
 use highwater_scenario::model::Scenario;
 
-use crate::Options;
 use crate::choices::*;
-use crate::files::Files;
 use crate::settings::*;
+use crate::topic::Topic;
 
 /// Spring's `DefaultErrorHandler` tries a record so many times, and then logs and skips it. Source: `SeekUtils.DEFAULT_MAX_FAILURES`.
 pub(crate) const SPRING_ATTEMPTS: u32 = 10;
-
-/// The last Java client whose producer has `acks=1` by default.
-pub(crate) const OLD_CLIENT: &str = "2.8";
 
 /// The bounds within which a setting is simulated. The failures aim at single records, and beyond these values only their times would change.
 const BOUNDS: [(&Setting, u64, u64); 10] = [
@@ -38,156 +30,25 @@ const BOUNDS: [(&Setting, u64, u64); 10] = [
     (MAX_POLL_RECORDS, 1, 1_000_000),
 ];
 
-/// What every variant of an application is made from.
-pub(crate) struct Context<'a> {
-    pub(crate) files: &'a Files,
-    pub(crate) options: &'a Options,
-    pub(crate) lang: Lang,
-    /// The described topics that the application may use.
-    pub(crate) topics: Vec<TopicDurability>,
-    kafka: KafkaVersion,
-}
-
-impl<'a> Context<'a> {
-    pub(crate) fn new(
-        files: &'a Files,
-        options: &'a Options,
-        lang: Lang,
-    ) -> Result<Context<'a>, String> {
-        let (mut topics, mut kafka) = (Vec::new(), KafkaVersion::latest());
-        if !files.others.is_empty() && !files.documents.is_empty() {
-            let inputs =
-                Vec::from_iter(files.others.iter().map(|(name, text)| Input::new(name, text)));
-            let mut brief = cluster::Options::default();
-            brief.is_brief = true;
-            // A snapshot's age does not matter here.
-            brief.now = Some("2000-01-01T00:00:00Z".to_owned());
-            if let Checked::Topics { analysis, .. } =
-                inputs::check(&inputs, &brief, lang, &mut |_| {}).map_err(|it| it.to_string())?
-            {
-                let analysis = analysis.map_err(|it| {
-                    let name = it
-                        .input
-                        .and_then(|index| files.others.get(index))
-                        .map(|(name, _)| name)
-                        .filter(|it| !it.is_empty());
-                    name.map_or_else(String::new, |name| format!("{name}: ")) + &it.error.say(lang)
-                })?;
-                (topics, kafka) = (analysis.durabilities(), analysis.playground_version());
-            }
-        }
-        let chosen = Values(options.values.clone());
-        let is_named = |topic: &TopicDurability| match chosen.get(TOPIC) {
-            Some(name) => topic.name == name,
-            None => files
-                .documents
-                .iter()
-                .flat_map(|it| &it.entries)
-                .any(|entry| entry.value == topic.name),
-        };
-        if let Some(name) =
-            chosen.get(TOPIC).filter(|_| !topics.is_empty() && !topics.iter().any(is_named))
-        {
-            return Err(words::unknown_topic(lang, name));
-        }
-        for is_meant in
-            [&is_named as &dyn Fn(&TopicDurability) -> bool, &|topic| !topic.name.starts_with('_')]
-        {
-            if topics.iter().any(is_meant) {
-                topics.retain(is_meant);
-            }
-        }
-        let kafka =
-            options.overrides.chosen_kafka().map_err(|error| error.to_string())?.unwrap_or(kafka);
-        Ok(Context { files, options, lang, topics, kafka })
-    }
-
-    /// The application with these values for what the files leave open.
-    pub(crate) fn application(&self, values: &Values) -> Result<Application, Stop> {
-        let mut given = Configuration::read(self.files, values, self.lang)?;
-        let topic = self.add_topic(&mut given, values)?;
-        let kafka = match values.get(CLIENT_VERSION) {
-            Some(name) => {
-                let release = Release::parse(name).filter(|it| *it >= Release::OLDEST_CLIENT);
-                self.kafka.with_client(
-                    release
-                        .ok_or_else(|| Stop::Error(words::unknown_client(self.lang, name)))?
-                        .nearest(),
-                )
-            }
-            None if given.has_legacy_form && given.has(Side::Producer) => {
-                return Err(Question::stop(
-                    CLIENT_VERSION,
-                    Subject::ClientVersion,
-                    [OLD_CLIENT, Release::LATEST.name()],
-                ));
-            }
-            None => self.kafka,
-        };
-        for Switch { name, values: valid, .. } in SWITCHES {
-            if values.get(name).is_some_and(|value| !valid.contains(&value)) {
-                return Err(Stop::Error(words::invalid_switch(self.lang, name, valid.join(", "))));
-            }
-        }
-        Application::new(given, topic, kafka, values.clone(), self.lang).map_err(Stop::Error)
-    }
-
-    /// Adds the settings of the topic, and returns its name.
-    fn add_topic(&self, given: &mut Configuration, values: &Values) -> Result<String, Stop> {
-        let mut kinds = Vec::<&TopicDurability>::new();
-        for topic in
-            self.topics.iter().filter(|it| values.get(TOPIC).is_none_or(|name| it.name == name))
-        {
-            let is_alike = |it: &&TopicDurability| {
-                (it.rf, it.min_isr, it.unclean) == (topic.rf, topic.min_isr, topic.unclean)
-            };
-            kinds.extend((!kinds.iter().any(is_alike)).then_some(topic));
-        }
-        if kinds.len() > 1 {
-            return Err(Question::stop(TOPIC, Subject::Topic, kinds.iter().map(|it| &*it.name)));
-        }
-        let described = kinds.first();
-        let chosen = if described.is_some() {
-            self.options.overrides
-        } else {
-            self.options.overrides.over(&self.options.fallback)
-        };
-        let rf = chosen.replication_factor().or(described.map(|it| it.rf));
-        let min_isr = chosen
-            .min_insync_replicas()
-            .or(described.filter(|it| it.is_min_isr_known).map(|it| it.min_isr));
-        let unclean = chosen
-            .unclean()
-            .map(|it| it == UncleanElection::Enabled)
-            .or(described.map(|it| it.unclean));
-        let usual_min_isr =
-            described.map_or(if rf.is_some_and(|rf| rf < 3) { 1 } else { 2 }, |it| it.min_isr);
-        for (setting, text, assumed) in [
-            (REPLICATION_FACTOR, rf.map(|it| it.to_string()), "3".to_owned()),
-            (MIN_ISR, min_isr.map(|it| it.to_string()), usual_min_isr.to_string()),
-            (UNCLEAN, unclean.map(|it| it.to_string()), "false".to_owned()),
-        ] {
-            let origin = if text.is_some() { Origin::Given } else { Origin::Assumed };
-            given.values.insert(setting, Value { text: text.unwrap_or(assumed), origin });
-        }
-        Ok(described.map_or("orders", |it| &it.name).to_owned())
-    }
-}
+/// The failure in which a group meets a partition that has records and no commit.
+pub(crate) const PARTITION_IS_ADDED: &str = "partition-is-added";
+/// The failure in which the only copy of a group's commits is lost.
+pub(crate) const OFFSETS_DISK_DIES: &str = "offsets-disk-dies";
 
 pub(crate) struct Application {
     /// What the files set.
     pub(crate) given: Configuration,
     /// The same with the defaults.
     pub(crate) settings: Configuration,
-    pub(crate) topic: String,
+    pub(crate) topic: Topic,
     pub(crate) kafka: KafkaVersion,
     pub(crate) values: Values,
 }
 
 impl Application {
-    fn new(
+    pub(crate) fn new(
         given: Configuration,
-        topic: String,
+        topic: Topic,
         kafka: KafkaVersion,
         values: Values,
         lang: Lang,
@@ -200,10 +61,17 @@ impl Application {
     /// The same application with other values; `None` if a client would not start.
     pub(crate) fn changed(&self, changes: &[(&'static Setting, String)]) -> Option<Application> {
         let mut given = self.given.clone();
-        given.values.extend(changes.iter().map(|(setting, text)| {
-            (*setting, Value { text: text.clone(), origin: Origin::Given })
-        }));
-        Application::new(given, self.topic.clone(), self.kafka, self.values.clone(), Lang::En).ok()
+        given.values.extend(
+            changes
+                .iter()
+                .map(|(setting, text)| (*setting, Value::new(text.clone(), Origin::Given))),
+        );
+        let has_other_replicas = changes.iter().any(|(setting, _)| *setting == REPLICATION_FACTOR);
+        let topic = Topic {
+            in_sync: self.topic.in_sync.filter(|_| !has_other_replicas),
+            ..self.topic.clone()
+        };
+        Application::new(given, topic, self.kafka, self.values.clone(), Lang::En).ok()
     }
 
     /// The value of a switch: the user's, or its default.
@@ -217,6 +85,17 @@ impl Application {
             FAILED_RECORD if !self.settings.has_container => "stop",
             _ => switch.values[0],
         })
+    }
+
+    /// How the processing is simulated. The commit of one worker passes the records of slower ones, unless the container waits for them.
+    pub(crate) fn processing(&self) -> &'static str {
+        let waits =
+            self.settings.is_on(ASYNC_ACKS) && self.settings.text(ACK_MODE).starts_with("manual");
+        match self.switch(PROCESSING) {
+            "workers" if waits => "inline",
+            "workers" => "other-thread",
+            other => other,
+        }
     }
 
     pub(crate) fn has_batch_listener(&self) -> bool {
@@ -241,20 +120,63 @@ impl Application {
             && sender::allows_idempotence(self.settings.acks(), Some(retries))
     }
 
+    /// The size of a short ISR that still takes writes. Only its replicas are simulated, since the others protect no record.
+    pub(crate) fn short_isr(&self) -> Option<u8> {
+        self.topic.in_sync.filter(|count| u64::from(*count) >= self.settings.number(MIN_ISR))
+    }
+
+    fn cluster(&self, name: &str, title: &str) -> String {
+        let settings = &self.settings;
+        let rf = self.short_isr().map_or(settings.number(REPLICATION_FACTOR), u64::from);
+        format!(
+            "scenario {name}\ntitle \"{title}\"\ncluster kafka={} brokers={}\nown-cluster\n\
+             topic {} rf={rf} min.insync.replicas={} unclean.leader.election.enable={}\n",
+            Release::LATEST,
+            rf.max(3),
+            self.topic.name,
+            settings.text(MIN_ISR),
+            settings.text(UNCLEAN),
+        )
+    }
+
+    /// The failures that only some settings can have, each with its name. They don't depend on the producer.
+    pub(crate) fn own_failures(
+        &self,
+        lang: Lang,
+    ) -> Result<Vec<(&'static str, Rc<Scenario>)>, String> {
+        let (topic, mut all) = (&self.topic.name, Vec::new());
+        if !self.settings.has(Side::Consumer) {
+            return Ok(all);
+        }
+        let group = self.group() + self.inbox();
+        if self.topic.has_single_offsets_copy {
+            let offsets = internal_topics::InternalTopic::Offsets.name();
+            let script = format!(
+                "topic {offsets} rf=1 min.insync.replicas=1\n{group}traffic 1/s to {topic}-0\nwait 15s\nstop leader:{offsets}-0 crash as old\n\
+                 replace-disk old\nstop g1 clean\nwait 40s\nstart old\nwait 15s\nstart g1\nwait 60s\n"
+            );
+            let setup = self.cluster(OFFSETS_DISK_DIES, &words::offsets_disk_dies(lang));
+            all.push((OFFSETS_DISK_DIES, self.parse(&(setup + &script), lang)?));
+        }
+        // Source: `ConsumerConfig.AUTO_OFFSET_RESET_DOC`.
+        if self.settings.text(OFFSET_RESET) == "latest" {
+            let script = format!(
+                "{group}wait 5s\ngrow {topic} to=2\nwait 1s\nproduce m x3 to {topic}-1\nwait 6min\n"
+            );
+            let setup = self.cluster(PARTITION_IS_ADDED, &words::partition_is_added(lang));
+            all.push((PARTITION_IS_ADDED, self.parse(&(setup + &script), lang)?));
+        }
+        Ok(all)
+    }
+
+    fn inbox(&self) -> &'static str {
+        if self.switch(REDELIVERY) == "ignore" { "app inbox=true\n" } else { "" }
+    }
+
     /// The cluster with the application's clients, before any failure.
     pub(crate) fn scenario(&self, lang: Lang) -> Result<Rc<Scenario>, String> {
         let settings = &self.settings;
-        let rf = settings.number(REPLICATION_FACTOR);
-        let mut text = format!(
-            "scenario my-application\ntitle \"{}\"\ncluster kafka={} brokers={}\nown-cluster\n\
-             topic {} rf={rf} min.insync.replicas={} unclean.leader.election.enable={}\n",
-            words::title(lang),
-            Release::LATEST,
-            rf.max(3),
-            self.topic,
-            settings.text(MIN_ISR),
-            settings.text(UNCLEAN),
-        );
+        let mut text = self.cluster("my-application", &words::title(lang));
         let (mut script, mut traffic) = (String::new(), "traffic 1/s".to_owned());
         if settings.has(Side::Producer) {
             text += &self.producer_setup();
@@ -272,19 +194,22 @@ impl Application {
         }
         if settings.has(Side::Consumer) {
             text += &self.group();
-            script.extend((self.switch(REDELIVERY) == "ignore").then_some("app inbox=true\n"));
+            script += self.inbox();
         } else {
             script += "consume from 0\n";
         }
+        self.parse(&format!("{text}{script}{traffic}\nwait 3500ms\n"), lang)
+    }
+
+    /// A text that is written for the newest release, on the application's release.
+    fn parse(&self, text: &str, lang: Lang) -> Result<Rc<Scenario>, String> {
         let parse = |text: &str| {
             Scenario::parse(text)
                 .map_err(|errors| words::not_supported(lang, self.kafka, &errors[0]))
         };
         let client = self.values.get(CLIENT_VERSION).and(self.kafka.client_release());
         let newest = self.kafka.with_client(Release::LATEST);
-        let scenario = parse(&format!("{text}{script}{traffic}\nwait 3500ms\n"))?
-            .with_kafka(newest)
-            .with_client_release(client);
+        let scenario = parse(text)?.with_kafka(newest).with_client_release(client);
         // Only the parser knows what a release lacks.
         parse(&scenario.to_string()).map(Rc::new)
     }
@@ -307,10 +232,11 @@ impl Application {
 
     fn group(&self) -> String {
         let settings = &self.settings;
-        let mut line = format!("group {} consumers=1 each=100ms", self.topic);
+        let mut line = format!("group {} consumers=1 each=100ms", self.topic.name);
         let mut set =
             |name: &str, value: &dyn std::fmt::Display| _ = write!(line, " {name}={value}");
-        let commit = match self.switch(PROCESSING) {
+        let processing = self.processing();
+        let commit = match processing {
             "after-commit" => "before",
             _ if settings.is_on(AUTO_COMMIT) => "auto",
             // The commit follows the return of the listener, and does not wait for the other thread.
@@ -318,14 +244,14 @@ impl Application {
             _ => "after",
         };
         set("commit", &commit);
-        if self.switch(PROCESSING) == "other-thread" {
+        if processing == "other-thread" {
             set("queue", &500);
         }
         let commits_each =
             commit == "after" && matches!(settings.text(ACK_MODE), "record" | "manual_immediate");
         set(MAX_POLL_RECORDS.name, &if commits_each { 1 } else { self.number(MAX_POLL_RECORDS) });
         set(MAX_POLL_INTERVAL.name, &self.number(MAX_POLL_INTERVAL));
-        set(OFFSET_RESET.name, &settings.text(OFFSET_RESET).replace("by_duration", "latest"));
+        set(OFFSET_RESET.name, &settings.text(OFFSET_RESET).replace("by_duration", "earliest"));
         if settings.text(ISOLATION_LEVEL) == "read_committed" {
             set(ISOLATION_LEVEL.name, &"read_committed");
         }

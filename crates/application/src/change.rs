@@ -6,7 +6,7 @@ use highwater_protocol::sender;
 use highwater_scenario::failures::FailureClass;
 
 use crate::application::Application;
-use crate::choices::PROCESSING;
+use crate::doubts::Cause;
 use crate::outcomes::{Outcome, Runs, Verdict};
 use crate::settings::*;
 use crate::variants::{Player, Variant};
@@ -21,7 +21,7 @@ pub(crate) struct Improvement {
 }
 
 /// The safer value of each setting that has one. Those that others can imply come first.
-fn candidates(application: &Application) -> Changes {
+pub(crate) fn candidates(application: &Application) -> Changes {
     let settings = &application.settings;
     let (rf, min_isr) = (settings.number(REPLICATION_FACTOR), settings.number(MIN_ISR));
     let delivery_timeout = ClientLibrary::Java.defaults().delivery_timeout.unwrap_or_default();
@@ -39,14 +39,15 @@ fn candidates(application: &Application) -> Changes {
             settings.number(MAX_IN_FLIGHT) > sender::MAX_IN_FLIGHT as u64,
         ),
         (ACKS, "all".to_owned(), settings.text(ACKS) != "all"),
-        (OFFSET_RESET, "earliest".to_owned(), settings.text(OFFSET_RESET) != "earliest"),
+        (OFFSET_RESET, "earliest".to_owned(), settings.text(OFFSET_RESET) == "latest"),
         (
             AUTO_COMMIT,
             "false".to_owned(),
-            settings.is_on(AUTO_COMMIT) && application.switch(PROCESSING) == "inline",
+            settings.is_on(AUTO_COMMIT) && application.processing() == "inline",
         ),
         (UNCLEAN, "false".to_owned(), settings.is_on(UNCLEAN)),
         (MIN_ISR, (rf.max(3) - 1).to_string(), min_isr >= rf.max(3)),
+        (MIN_ISR, "2".to_owned(), application.short_isr() == Some(1)),
         (REPLICATION_FACTOR, "3".to_owned(), rf < 3),
     ];
     let applies = |setting: &Setting| setting.side == Side::Topic || settings.has(setting.side);
@@ -56,15 +57,18 @@ fn candidates(application: &Application) -> Changes {
         .collect()
 }
 
-/// What can happen, the worst first; less is better. A crash of the producer always leaves a record unwritten, so for
-/// that the failures are counted.
-fn harm(variant: &Variant) -> [usize; 5] {
+/// What can happen, the worst first; less is better. No setting prevents every unwritten or skipped record, so for those
+/// the failures are counted. A row that is open in `before` does not count.
+pub(crate) fn harm(variant: &Variant, before: &Variant) -> [usize; 5] {
     use Outcome::*;
     [Lost, NeverProcessed, WrittenTwice, NotWritten, ProcessedTwice].map(|outcome| {
         let count = variant.runs.showing(outcome).count();
-        match variant.verdicts[outcome as usize] {
+        let is_open = before.doubts(outcome).next().is_some();
+        match variant.simulated[outcome as usize] {
+            _ if is_open => 0,
             Verdict::No | Verdict::NoClient => 0,
             _ if outcome == NotWritten => count,
+            _ if outcome == NeverProcessed => count.max(1),
             _ => 1,
         }
     })
@@ -95,7 +99,13 @@ fn without(changes: &Changes, setting: &Setting) -> Changes {
 impl Improvement {
     /// Makes every change, and takes back each one that does not help.
     pub(crate) fn find(player: &Player<'_>, before: &Variant) -> Option<Improvement> {
-        let changes = candidates(&before.application);
+        let (mut changes, harm) =
+            (candidates(&before.application), |it: &Variant| harm(it, before));
+        // The code would override a change of a setting that it sets itself.
+        let doubts = &before.application.settings.doubts;
+        changes.retain(|(setting, _)| {
+            !doubts.iter().any(|it| !it.is_key && it.cause == Cause::Setting(setting))
+        });
         let mut best =
             Improvement { after: play(player, before, &changes)?, changes: changes.clone() };
         // Taking back one change can make an earlier one unnecessary.

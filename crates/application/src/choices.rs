@@ -1,7 +1,12 @@
 //! What the files can't say: the switches for the application's code, and the questions about open values.
 
+use std::cell::RefCell;
+use std::collections::BTreeSet;
+use std::rc::Rc;
+
 use serde::{Deserialize, Serialize};
 
+use crate::Options;
 use crate::settings::Side;
 
 /// The name of the active profiles.
@@ -14,6 +19,13 @@ pub const TOPIC: &str = "topic";
 pub const WITH_PRODUCER: &str = "with-producer";
 /// The same for a consumer.
 pub const WITH_CONSUMER: &str = "with-consumer";
+
+/// The name of the files that take precedence where nothing shows their order. Commas separate them, and the first one wins.
+pub const PREFER: &str = "prefer";
+/// The value for a file, a variable or a key that has no effect on the clients.
+pub const IGNORED: &str = "ignored";
+/// The value for a file or a variable that the application gets, although nothing shows that.
+pub(crate) const USED: &str = "used";
 
 /// Something that only the application's code decides.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -29,7 +41,7 @@ pub(crate) const SEND_ERROR: Switch =
 /// When a record is processed.
 pub(crate) const PROCESSING: Switch = Switch {
     name: "processing",
-    values: &["inline", "other-thread", "after-commit"],
+    values: &["inline", "workers", "other-thread", "after-commit"],
     side: Side::Consumer,
 };
 /// What becomes of a record that can't be processed.
@@ -61,6 +73,10 @@ pub(crate) enum Subject {
     Client(Side),
     ClientVersion,
     Topic,
+    /// Whether the application gets a file or a variable.
+    Source,
+    /// Which of several files takes precedence.
+    Order,
 }
 
 /// Why the files give no application.
@@ -83,16 +99,35 @@ impl Question {
 
 /// The user's values, and those that are tried for open questions.
 #[derive(Clone, Default)]
-pub(crate) struct Values(pub(crate) Vec<(String, String)>);
+pub(crate) struct Values {
+    pub(crate) pairs: Vec<(String, String)>,
+    /// The names whose value has been asked for, here or in a copy.
+    asked: Rc<RefCell<BTreeSet<String>>>,
+}
 
 impl Values {
+    pub(crate) fn new(options: &Options) -> Values {
+        Values { pairs: [&options.typed[..], &options.values].concat(), asked: Rc::default() }
+    }
+
     pub(crate) fn get(&self, name: &str) -> Option<&str> {
-        let (_, value) = self.0.iter().rfind(|(known, _)| known == name)?;
+        let (_, value) = self.pairs.iter().rfind(|(known, _)| known == name)?;
+        self.asked.borrow_mut().insert(name.to_owned());
         Some(value.trim()).filter(|value| !value.is_empty())
     }
 
+    pub(crate) fn was_asked(&self, name: &str) -> bool {
+        self.asked.borrow().contains(name)
+    }
+
+    pub(crate) fn ignores(&self, name: &str) -> bool {
+        self.get(name) == Some(IGNORED)
+    }
+
     pub(crate) fn with(&self, name: &str, value: &str) -> Values {
-        Values([&self.0[..], &[(name.to_owned(), value.to_owned())]].concat())
+        let mut values = self.clone();
+        values.pairs.push((name.to_owned(), value.to_owned()));
+        values
     }
 }
 

@@ -4,7 +4,7 @@ use highwater_assessment::{Answer, Block, Item, Line, Piece, Row, Severity, mark
 use highwater_messages::{cluster, my_app as words};
 
 use crate::choices::{
-    CLIENT_VERSION, Choice, PROFILE, SWITCHES, TOPIC, WITH_CONSUMER, WITH_PRODUCER,
+    CLIENT_VERSION, Choice, IGNORED, PREFER, PROFILE, SWITCHES, TOPIC, WITH_CONSUMER, WITH_PRODUCER,
 };
 use crate::outcomes::{Outcome, Verdict};
 use crate::report::{Report, link};
@@ -25,26 +25,28 @@ impl Choice {
         match &*self.name {
             PROFILE => format!("--profile {value}"),
             name @ (WITH_PRODUCER | WITH_CONSUMER) => format!("--{name}"),
-            name if [CLIENT_VERSION, TOPIC].contains(&name)
+            name if [CLIENT_VERSION, TOPIC, PREFER].contains(&name)
                 || SWITCHES.iter().any(|it| it.name == name) =>
             {
                 format!("--{name} {value}")
             }
+            name if value == IGNORED => format!("--ignore {name}"),
             name => format!("--set {name}={value}"),
         }
     }
 
-    /// Its label, its value, and the options for the other values.
-    fn line(&self) -> Line {
+    /// Its label, its value, and for a terminal the options for the other values.
+    fn line(&self, has_options: bool) -> Line {
         let (chosen, others): (Vec<_>, Vec<_>) =
             self.values.iter().partition(|(value, _)| Some(value) == self.value.as_ref());
         let others = Vec::from_iter(
             others
                 .iter()
                 .map(|(value, _)| &**value)
+                .filter(|value| !value.is_empty())
                 .filter(|value| *value != "false" || !self.name.starts_with("with-")),
         );
-        let option = if others.is_empty() {
+        let option = if others.is_empty() || !has_options {
             String::new()
         } else {
             format!(" ({})", self.option(&others.join("|")))
@@ -58,10 +60,14 @@ impl Report {
     /// The answer below its headline. With `href` it is for the page, which has its own controls for questions and switches.
     #[must_use]
     pub fn document(&self, href: Href<'_>) -> Answer {
+        self.document_with(href, href.is_none())
+    }
+
+    fn document_with(&self, href: Href<'_>, lists_choices: bool) -> Answer {
         let lang = self.lang;
         let choices = |head: String, choices: &[Choice]| {
-            (href.is_none() && !choices.is_empty())
-                .then(|| Block::List { head, items: choices.iter().map(Choice::line).collect() })
+            let items = choices.iter().map(|it| it.line(href.is_none())).collect();
+            (lists_choices && !choices.is_empty()).then_some(Block::List { head, items })
         };
         let warning = |text: &String| Item {
             line: Line::text(text),
@@ -91,8 +97,11 @@ impl Report {
 
     /// The whole answer, for a ticket or a chat.
     #[must_use]
-    pub fn markdown(&self) -> String {
-        markdown::write(&Answer { title: self.headline.clone(), ..self.document(None) })
+    pub fn markdown(&self, href: &dyn Fn(&str) -> String) -> String {
+        markdown::write(&Answer {
+            title: self.headline.clone(),
+            ..self.document_with(Some(href), true)
+        })
     }
 
     /// The rows of a client that the files lack are joined.
@@ -162,7 +171,7 @@ impl Report {
             lang,
             count(&["read"]),
             count(&["default", "assumed"]),
-            count(&["notSimulated", "ignored"]),
+            count(&["notSimulated", "ignored", "overridden"]),
         );
         let rows = self.settings.iter().map(|setting| {
             let cells = [&*setting.name, setting.value.as_deref().unwrap_or("–"), &setting.source];

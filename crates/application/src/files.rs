@@ -1,47 +1,35 @@
-//! Divides the inputs into documents of keys and values, and leaves the rest for the readers of My cluster.
+//! Reads the inputs of an application into files of keys and values, and searches all other inputs for mentions.
 
-mod log;
+pub(crate) mod log;
+pub(crate) mod paste;
 mod properties;
+mod variables;
 mod yaml;
 
+use std::collections::{BTreeMap, BTreeSet};
+use std::ops::ControlFlow;
 use std::rc::Rc;
 use std::sync::LazyLock;
 
-use highwater_input::{clean, is_fence};
+use highwater_input::clean;
 use highwater_messages::{Lang, my_app as words};
 use regex_lite::Regex;
 
-use crate::settings::{Side, side_of_key};
-
-/// The largest configuration file.
-const MAX_FILE_BYTES: usize = 1 << 20;
-/// The largest log that is searched for the values of a client.
-pub const MAX_LOG_BYTES: usize = 32 << 20;
-
-/// A file or a paste.
-#[derive(Clone, Copy, Debug)]
-pub struct Input<'a> {
-    /// The path, or nothing for a paste.
-    pub name: &'a str,
-    pub text: &'a str,
-}
-
-/// What an input has of an application.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum Kind {
-    Configuration,
-    /// A log with `ProducerConfig values:` or `ConsumerConfig values:`.
-    Log,
-    /// A Kubernetes or Compose file with settings of Spring's clients, which is not read.
-    Manifest,
-}
+use crate::doubts::{Cause, Doubt};
+use crate::inputs::{Given, Kind};
+use crate::mentions::{Scope, Search};
+use crate::settings::{Side, relaxed};
+use paste::{Section, is_content, key_of};
+pub(crate) use variables::{JSON, has_only_variables};
 
 /// A line of an input.
-#[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Debug)]
+#[derive(Clone, Default, PartialEq, Eq, PartialOrd, Ord, Debug)]
 pub(crate) struct Place {
-    pub(crate) input: usize,
-    pub(crate) line: usize,
     pub(crate) file: Rc<str>,
+    /// The index of the input.
+    pub(crate) input: usize,
+    /// From 1. An option has none.
+    pub(crate) line: usize,
 }
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -50,135 +38,68 @@ pub(crate) enum Format {
     Properties,
     /// Environment variables.
     Environment,
+    /// JSON or the JVM's options, in the value of a variable.
+    Embedded,
     Log(Side),
+    /// A value that the user has chosen.
+    Option,
 }
 
 /// A key with its value, which can be a secret.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub(crate) struct Entry {
     pub(crate) key: String,
+    /// The key as Spring Boot compares it, unless it is a variable.
+    pub(crate) name: String,
     /// The length of the part of the key that enclosing mappings give.
     pub(crate) inherited: usize,
     pub(crate) value: String,
     pub(crate) place: Place,
     pub(crate) format: Format,
-    /// The last line of its file.
-    pub(crate) last_line: usize,
 }
 
-/// A file, or a part of one between `---`, or the values that one client has logged.
-pub(crate) struct Document {
-    /// The file's name without its folder.
-    pub(crate) name: String,
+/// A file, a part of a paste, the content of a variable, or the values that one client has logged.
+#[derive(Clone)]
+pub(crate) struct File {
+    /// With `/` between its folders. A paste without a caption gets the usual name of its format.
+    pub(crate) path: String,
+    /// What options call it.
+    pub(crate) label: String,
+    pub(crate) start: Place,
     pub(crate) format: Format,
-    /// Whether Spring Boot reads it. Otherwise its keys are those of a client.
+    /// Whether it has a key of Spring Boot.
     pub(crate) is_spring: bool,
-    pub(crate) entries: Vec<Entry>,
+    /// Whether its name is only assumed.
+    pub(crate) is_unnamed: bool,
+    /// Its parts between `---`.
+    pub(crate) documents: Vec<Vec<Entry>>,
 }
 
-#[derive(Default)]
+#[derive(Clone, Default)]
 pub(crate) struct Files {
-    pub(crate) documents: Vec<Document>,
-    /// The cleaned text of each input that is not a log.
-    pub(crate) texts: Vec<String>,
-    /// The name and the lines of each input that may describe topics.
-    pub(crate) others: Vec<(String, String)>,
+    /// In the order of their names.
+    pub(crate) all: Vec<File>,
+    /// The text of each small input that is not a log, by index. A configuration has the line endings with which it was saved.
+    pub(crate) texts: BTreeMap<usize, (Place, Rc<str>)>,
+    /// What the texts mention. A reader that uses an input explains its mentions.
+    pub(crate) mentions: Vec<Doubt>,
+    /// The error of each configuration that can't be read, by index.
+    pub(crate) errors: BTreeMap<usize, String>,
     /// Whether a log shows that Spring runs the clients.
     pub(crate) has_spring_log: bool,
 }
 
-/// A file, or a part of a paste below the name of a file.
-struct Section<'a> {
-    name: &'a str,
-    start: Place,
-    lines: Vec<&'a str>,
-}
-
-/// A comment, a prompt or a caption that ends with the name of a configuration file.
-static CAPTION: LazyLock<Regex> = LazyLock::new(|| {
-    let name = r"(?:application[\w.-]*\.(?:ya?ml|properties)|(?:producer|consumer)\.properties)";
-    Regex::new(&format!(r"^(?:[#$=/].*[\s/#]|.*\bcat (?:\S*/)?)?({name})(?: <==)?\s*$"))
-        .expect("a valid pattern")
-});
-
-/// A shell prompt, or a line of `kafka-topics.sh --describe`.
-static OF_TERMINAL: LazyLock<Regex> = LazyLock::new(|| {
-    let pattern =
-        r"^(?:\s*Topic: ?\S+\s.*Partition|[$%❯➜] |PS |\S+@[^\s=]+[$#] |\S*kafka-topics\S* --)";
-    Regex::new(pattern).expect("a valid pattern")
-});
-
-/// A line of a Kubernetes or Compose file that configures Spring's clients.
-static OF_SPRING_CLIENT: LazyLock<Regex> = LazyLock::new(|| {
-    Regex::new(r"(?i)^\s*spring:\s*$|spring[._]kafka[._](?:producer|consumer|listener|properties)")
-        .expect("a valid pattern")
-});
-
-/// The number of the first such line, if a text is such a file.
-fn line_in_manifest(text: &str) -> Option<usize> {
-    let is_manifest =
-        text.lines().any(|line| line.starts_with("apiVersion:") || line.trim_end() == "services:");
-    let index = is_manifest.then(|| {
-        text.lines().position(|line| is_content(line) && OF_SPRING_CLIENT.is_match(line))
-    })??;
-    Some(index + 1)
-}
-
-/// Whether every line is an environment variable.
-fn has_only_variables<'a>(lines: impl Iterator<Item = &'a str>) -> bool {
-    let is_variable = |line: &str| {
-        let name = line
-            .trim_start()
-            .trim_start_matches("export ")
-            .split_once('=')
-            .map_or("", |(name, _)| name);
-        !name.is_empty()
-            && name.chars().all(|it| it.is_ascii_uppercase() || it.is_ascii_digit() || it == '_')
-    };
-    let mut content = lines.filter(|line| is_content(line)).peekable();
-    content.peek().is_some() && content.all(is_variable)
-}
-
-fn file_name(path: &str) -> &str {
+pub(crate) fn file_name(path: &str) -> &str {
     path.rsplit(['/', '\\']).next().unwrap_or(path)
 }
 
-/// The key of a line as it is written.
-fn key_of(line: &str) -> &str {
-    let line = line.trim_start().trim_start_matches("export ").trim_start_matches(['"', '\'']);
-    line.split(['=', ':', ' ', '\t', '"', '\'']).next().unwrap_or(line)
+pub(crate) fn extension(path: &str) -> &str {
+    file_name(path).rsplit_once('.').map_or("", |(_, extension)| extension)
 }
 
-fn is_spring_key(key: &str) -> bool {
-    key == "spring" || key.starts_with("spring.") || key.starts_with("SPRING_")
-}
-
-fn is_content(line: &str) -> bool {
-    let text = line.trim();
-    !(text.is_empty() || text.starts_with(['#', '!']) || text.starts_with("---") || is_fence(text))
-}
-
-/// What an input has of an application, if anything.
-#[must_use]
-pub fn kind_of(Input { name, text }: Input<'_>) -> Option<Kind> {
-    if text.len() <= MAX_LOG_BYTES && log::has_values(text) {
-        return Some(Kind::Log);
-    }
-    if CAPTION.is_match(file_name(name)) {
-        return Some(Kind::Configuration);
-    }
-    let text = clean(Some(text).filter(|text| text.len() <= MAX_FILE_BYTES)?);
-    let lines = text.lines().filter(|line| is_content(line) && !line.contains("Partition"));
-    let indent = |line: &str| line.len() - line.trim_start().len();
-    let least = lines.clone().map(indent).min()?;
-    // Below the first line of a paste, the lines of a copied block can be indented.
-    let keys = lines.filter(|line| indent(line) == least || key_of(line) == "spring").map(key_of);
-    let is_of_client = |key| side_of_key(key).is_some() && key != "compression.type";
-    let is_of_server =
-        |key| ["broker.id", "node.id", "log.dirs", "services", "apiVersion"].contains(&key);
-    let has_client = keys.clone().any(|key| is_spring_key(key) || is_of_client(key));
-    let kind = (has_client && !keys.clone().any(is_of_server)).then_some(Kind::Configuration);
-    kind.or_else(|| line_in_manifest(&text).map(|_| Kind::Manifest))
+pub(crate) fn is_spring_key(key: &str) -> bool {
+    let rest = key.get(..6).filter(|it| it.eq_ignore_ascii_case("spring")).map(|_| &key[6..]);
+    rest.is_some_and(|rest| rest.starts_with(['.', '_']) || key == "spring")
 }
 
 impl Place {
@@ -188,91 +109,138 @@ impl Place {
 
     pub(crate) fn text(&self, lang: Lang) -> String {
         match &*self.file {
+            _ if self.line == 0 => words::chosen(lang),
             "" => words::line(lang, self.line),
             file => format!("{file}:{}", self.line),
         }
     }
 }
 
-impl Files {
-    pub(crate) fn read(inputs: &[Input<'_>], lang: Lang) -> Result<Files, String> {
-        let mut files = Files::default();
-        for (index, input @ Input { name, text }) in inputs.iter().enumerate() {
-            let start = Place { input: index, line: 1, file: (*name).into() };
-            let has_extension =
-                [".yml", ".yaml", ".properties"].iter().any(|it| name.ends_with(it));
-            // Kubernetes manifests and the properties of a broker describe the cluster.
-            let is_of_cluster =
-                || ["apiVersion:", "log.dirs", "services:"].iter().any(|it| text.contains(it));
-            let kind = kind_of(*input)
-                .or((has_extension && !is_of_cluster() || has_only_variables(text.lines()))
-                    .then_some(Kind::Configuration));
-            let (mut own, mut other) = (String::new(), String::new());
-            match kind {
-                Some(Kind::Log) => {
-                    files.documents.extend(log::read(text, &start));
-                    files.has_spring_log |= log::is_of_spring(text);
-                    let lines = text.lines().map(|line| {
-                        if line.contains("PartitionCount") || line.contains("Isr:") {
-                            line
-                        } else {
-                            ""
-                        }
-                    });
-                    other = Vec::from_iter(
-                        lines.filter(|line| line.trim_start().starts_with("Topic:")),
-                    )
-                    .join("\n");
-                }
-                Some(Kind::Configuration) if text.len() > MAX_FILE_BYTES => {
-                    return Err(words::too_large(lang, name));
-                }
-                Some(Kind::Configuration) => {
-                    own = clean(text);
-                    for section in sections(&own, &start, &mut other) {
-                        files.documents.extend(section.documents(lang)?);
-                    }
-                }
-                Some(Kind::Manifest) => {
-                    let line = line_in_manifest(&clean(text)).unwrap_or(1);
-                    return Err(words::in_manifest(lang, start.at(line).text(lang)));
-                }
-                None => other.push_str(text),
-            }
-            files.texts.push(own);
-            files.others.extend((!other.trim().is_empty()).then(|| ((*name).to_owned(), other)));
-        }
-        Ok(files)
-    }
-
-    /// The text of the line of an entry.
-    pub(crate) fn line(&self, place: &Place) -> &str {
-        self.texts[place.input].lines().nth(place.line - 1).unwrap_or_default()
+impl Entry {
+    pub(crate) fn new(key: String, value: String, place: Place, format: Format) -> Entry {
+        Entry { name: relaxed(&key), key, inherited: 0, value, place, format }
     }
 }
 
-/// Divides a paste into its files. `other` gets the description of topics, on the same lines.
-fn sections<'a>(text: &'a str, start: &'a Place, other: &mut String) -> Vec<Section<'a>> {
-    let mut all =
-        vec![Section { name: file_name(&start.file), start: start.clone(), lines: Vec::new() }];
-    let is_paste = matches!(&*start.file, "" | "-");
-    for (line, number) in text.lines().zip(1..) {
-        let name = is_paste.then(|| CAPTION.captures(line)?.get(1)).flatten();
-        let is_of_terminal = OF_TERMINAL.is_match(line);
-        if let Some(name) = name {
-            all.push(Section { name: name.as_str(), start: start.at(number), lines: Vec::new() });
-        } else if is_of_terminal && line.trim_start().starts_with("Topic:") {
-            other.push_str(line);
-        }
-        other.push('\n');
-        let is_blank = name.is_some() || is_of_terminal || is_fence(line);
-        all.last_mut().expect("there is a first one").lines.push(if is_blank { "" } else { line });
+impl File {
+    pub(crate) fn entries(&self) -> impl Iterator<Item = &Entry> + Clone {
+        self.documents.iter().flatten()
     }
-    all
+}
+
+impl Files {
+    /// The order of the inputs does not matter.
+    pub(crate) fn read(given: &[Given<'_>], lang: Lang) -> Files {
+        let mut sorted = Vec::from_iter(given.iter().enumerate());
+        sorted.sort_by_key(|(_, it)| (it.input.name(), &it.text));
+        sorted.dedup_by_key(|(_, it)| (it.input.name(), &it.text, it.input.size()));
+        let mut files = Files::default();
+        for same_name in sorted.chunk_by(|(_, a), (_, b)| a.input.name() == b.input.name()) {
+            for (number, (index, given)) in (1..).zip(same_name) {
+                let name = given.input.name();
+                let label =
+                    if number == 1 { name.to_owned() } else { format!("{name} ({number})") };
+                files.add(given, &Place { file: label.into(), input: *index, line: 1 }, lang);
+            }
+        }
+        files
+    }
+
+    fn add(&mut self, given: &Given<'_>, start: &Place, lang: Lang) {
+        let name = given.input.name();
+        let mut logged = BTreeSet::new();
+        match given.kind {
+            Kind::Answer => return,
+            Kind::ClientLog => {
+                self.all.extend(log::read(&given.text, start, &mut logged));
+                self.has_spring_log |= log::is_of_spring(&given.text);
+            }
+            Kind::Configuration if !given.is_small() => {
+                return self.refuse(start, words::too_large(lang, name));
+            }
+            Kind::Configuration | Kind::Values => {
+                let text = given.input.saved_text().unwrap_or_else(|| given.text.clone());
+                match parse(name, &text, start, lang) {
+                    Ok(files) => self.all.extend(files),
+                    Err(error) if given.kind == Kind::Configuration => {
+                        return self.refuse(start, error);
+                    }
+                    // A template of Helm is not YAML, and is only searched.
+                    Err(_) => {}
+                }
+                self.texts.insert(start.input, (start.clone(), text.into()));
+            }
+            _ if given.is_small() => {
+                self.texts.insert(start.input, (start.clone(), given.text.as_str().into()));
+            }
+            _ => {}
+        }
+        let scope = match given.kind {
+            Kind::Cluster | Kind::ClientLog => Scope::Output,
+            _ if given.names_kafka() => Scope::AboutKafka,
+            _ => Scope::Text,
+        };
+        let mut search = Search::new(start, scope, &logged);
+        // An input that can't be decoded is reported by the readers of a cluster.
+        let _ = given.input.read(&mut |chunk| {
+            search.add(chunk);
+            ControlFlow::Continue(())
+        });
+        self.mentions.extend(search.found);
+    }
+
+    fn refuse(&mut self, start: &Place, error: String) {
+        self.errors.insert(start.input, error);
+        self.mentions.push(Doubt::in_text(Cause::DamagedFile, &start.file, start.clone()));
+    }
+
+    /// Takes note of the inputs that the readers of a cluster have refused, since one of them can describe the topic.
+    pub(crate) fn add_damaged(&mut self, given: &[Given<'_>], damaged: &[(usize, String)]) {
+        for (index, _) in damaged {
+            let place = Place { file: given[*index].input.name().into(), input: *index, line: 1 };
+            self.mentions.push(Doubt::in_text(Cause::DamagedFile, &place.file.clone(), place));
+        }
+    }
+
+    /// The same files with other texts for some configurations.
+    pub(crate) fn with_texts(&self, texts: &BTreeMap<usize, String>) -> Option<Files> {
+        let mut files = self.clone();
+        files.all.retain(|file| !texts.contains_key(&file.start.input));
+        for (input, text) in texts {
+            let (start, old) = files.texts.get_mut(input)?;
+            let first = self.all.iter().find(|file| file.start.input == *input)?;
+            let name = if is_paste(&start.file) { "" } else { &first.path };
+            files.all.extend(parse(name, text, start, Lang::En).ok()?);
+            *old = text.as_str().into();
+        }
+        files.all.sort_by(|first, second| first.start.cmp(&second.start));
+        Some(files)
+    }
+
+    /// The line of a configuration as it was saved, with its ending.
+    pub(crate) fn line(&self, place: &Place) -> Option<&str> {
+        self.texts.get(&place.input)?.1.split_inclusive('\n').nth(place.line.checked_sub(1)?)
+    }
+}
+
+fn is_paste(name: &str) -> bool {
+    matches!(name, "" | "-" | "stdin")
+}
+
+fn parse(name: &str, text: &str, start: &Place, lang: Lang) -> Result<Vec<File>, String> {
+    let text = clean(text);
+    let text = paste::divide(&text).map_or(text, |[own, _]| own);
+    let mut files = Vec::new();
+    for section in paste::sections(&text, Some(name).filter(|name| !is_paste(name))) {
+        let file = section.read(start, lang)?;
+        let embedded = variables::embedded(&file, lang)?;
+        files.extend([file].into_iter().chain(embedded));
+    }
+    Ok(files)
 }
 
 impl Section<'_> {
-    fn format(&self) -> Format {
+    fn format(&self, text: &str) -> Format {
         let mut content = self.lines.iter().filter(|line| is_content(line));
         let opens_mapping =
             |line: &&str| line.split(" #").next().is_some_and(|it| it.trim_end().ends_with(':'));
@@ -280,14 +248,13 @@ impl Section<'_> {
             line.split_once(key_of(line))
                 .is_some_and(|(_, rest)| rest.trim_start().starts_with('='))
         };
-        match self.name.rsplit('.').next() {
-            Some("yml" | "yaml") => Format::Yaml,
-            Some("properties") => Format::Properties,
-            _ if has_only_variables(self.lines.iter().copied())
-                || content
-                    .clone()
-                    .any(|line| key_of(line).starts_with("SPRING_") && has_equals(line)) =>
-            {
+        let is_variable = |line: &&str| key_of(line).starts_with("SPRING_") && has_equals(line);
+        let name = self.name.unwrap_or_default();
+        match extension(name) {
+            "yml" | "yaml" => Format::Yaml,
+            "properties" => Format::Properties,
+            "env" => Format::Environment,
+            _ if has_only_variables(name, text) || content.clone().any(is_variable) => {
                 Format::Environment
             }
             _ if content.clone().next().is_some_and(opens_mapping) => Format::Yaml,
@@ -296,30 +263,27 @@ impl Section<'_> {
         }
     }
 
-    fn documents(&self, lang: Lang) -> Result<Vec<Document>, String> {
+    fn read(&self, input: &Place, lang: Lang) -> Result<File, String> {
         // Maven replaces `@name@` when it builds the application.
         static FILTERED: LazyLock<Regex> =
             LazyLock::new(|| Regex::new(r"@([\w.-]+)@").expect("a valid pattern"));
         let text = self.lines.join("\n") + "\n";
-        let (text, format) = (FILTERED.replace_all(&text, "$${$1}"), self.format());
-        let template = Entry {
-            key: String::new(),
-            inherited: 0,
-            value: String::new(),
-            place: self.start.clone(),
-            format,
-            last_line: (self.start.line + self.lines.len()).saturating_sub(1),
-        };
+        let (format, start) = (self.format(&text), input.at(self.first_line));
+        let text =
+            if text.contains('@') { FILTERED.replace_all(&text, "$${$1}") } else { text.into() };
         let documents = match format {
-            Format::Yaml => yaml::read(&text, &template, lang)?,
-            _ => properties::read(&text, &template, lang)?,
+            Format::Yaml => yaml::read(&text, &start, format, lang)?,
+            _ => properties::read(&text, &start, format, lang)?,
         };
-        let is_spring = format == Format::Environment
-            || documents.iter().flatten().any(|entry| is_spring_key(&entry.key))
-            || self.name.starts_with("application")
-                && !documents.iter().flatten().any(|it| side_of_key(&it.key).is_some());
-        let document =
-            |entries| Document { name: self.name.to_owned(), format, is_spring, entries };
-        Ok(documents.into_iter().map(document).collect())
+        let is_spring = documents.iter().flatten().any(|entry| is_spring_key(&entry.key));
+        let path = self.name.unwrap_or(match format {
+            Format::Environment => ".env",
+            Format::Yaml => "application.yml",
+            _ if is_spring => "application.properties",
+            _ => "client.properties",
+        });
+        let label = if is_paste(&start.file) { path } else { &start.file }.to_owned();
+        let (path, is_unnamed) = (path.replace('\\', "/"), self.name.is_none());
+        Ok(File { path, label, start, format, is_spring, is_unnamed, documents })
     }
 }

@@ -72,13 +72,13 @@ impl Outcome {
 }
 
 /// The failures of one class in a table, each with its result.
+#[derive(Clone)]
 pub(crate) struct Runs(pub(crate) Vec<(FailureScenario, Option<Assessment>)>);
 
 impl Runs {
     /// The everyday failures begin with the healthy run.
     pub(crate) fn play(scenario: &Scenario, class: FailureClass) -> Runs {
-        let failures =
-            FailureResults::scenarios(Some(scenario)).into_iter().filter(|it| it.class == class);
+        let failures = FailureResults::scenarios_of(class, scenario).into_iter();
         Runs(Vec::from_iter(failures.map(|failure| {
             let run = failure.play(&Settings::NONE);
             (failure, run)
@@ -105,6 +105,7 @@ impl Runs {
         Some(failure)
     }
 
+    /// The verdicts if nothing but the simulated settings matters.
     pub(crate) fn verdicts(&self, application: &Application) -> Verdicts {
         let settings = &application.settings;
         Outcome::ALL.map(|outcome| {
@@ -122,9 +123,7 @@ impl Runs {
             };
             if !settings.has(outcome.side()) {
                 Verdict::NoClient
-            } else if depends_on_transactions(application, outcome)
-                || settings.others.iter().any(|it| it.leaves_open(outcome, is_possible))
-            {
+            } else if depends_on_transactions(application, outcome) {
                 Verdict::NotKnown
             } else if is_possible {
                 Verdict::Yes

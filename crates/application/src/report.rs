@@ -3,19 +3,22 @@
 use std::collections::BTreeMap;
 use std::rc::Rc;
 
+use highwater_cluster_check::Harm;
 use highwater_messages::{Lang, my_app as words};
+use highwater_protocol::control::UncleanElection;
 use highwater_scenario::failures::{Failure, FailureClass};
 use highwater_scenario::link::{Link, OWN_TEXT};
 use highwater_scenario::{Settings, WrittenSetup};
 use highwater_trials::comparison::FailureScenario;
 use serde::Serialize;
 
-use crate::application::Context;
-use crate::change::Improvement;
+use crate::Options;
+use crate::change::{Improvement, harm};
 use crate::choices::{Choice, SEND_ERROR, Stop, Values};
-use crate::diff::{self, Edit};
-use crate::outcomes::{Outcome, Runs, Verdict, Verdicts};
-use crate::settings::{MIN_ISR, REPLICATION_FACTOR, Side};
+use crate::context::Context;
+use crate::diff::Edits;
+use crate::outcomes::{Outcome, Runs, Verdict};
+use crate::settings::{MIN_ISR, REPLICATION_FACTOR, Setting, Side, UNCLEAN, Use};
 use crate::variants::{Player, Variant, Variants};
 use crate::wording;
 
@@ -24,7 +27,14 @@ use crate::wording;
 pub struct Report {
     /// The version of this format.
     version: u32,
+    /// The answer, and what it depends on.
     pub headline: String,
+    /// The sentences of the headline.
+    #[serde(skip)]
+    pub sentences: Vec<String>,
+    /// The worst thing that can happen, on the scale of a cluster's findings.
+    #[serde(skip)]
+    pub harm: Harm,
     /// Whether no everyday failure loses a record or leaves one unprocessed, and that is known.
     pub keeps_records: bool,
     pub outcomes: BTreeMap<Outcome, Row>,
@@ -47,6 +57,9 @@ pub struct Report {
     /// The topic's replication factor and minimum, unless a description gives them.
     #[serde(skip)]
     pub sliders: Option<[u8; 2]>,
+    /// What the readers have made of each input, by its index.
+    #[serde(skip)]
+    pub(crate) uses: BTreeMap<usize, Use>,
     #[serde(skip)]
     pub(crate) lang: Lang,
 }
@@ -67,7 +80,7 @@ pub struct Row {
 
 #[derive(Debug, Serialize)]
 pub struct Change {
-    /// The change of the application's files.
+    /// The change of the application's files. The sentences name the settings that it lacks.
     pub diff: String,
     /// The new settings of the topic.
     pub topic: Vec<String>,
@@ -88,7 +101,7 @@ pub struct ListedSetting {
     pub side: Option<&'static str>,
     /// `None` if it is not simulated.
     pub value: Option<String>,
-    /// `read`, `default`, `assumed`, `notSimulated` or `ignored`.
+    /// `read`, `default`, `assumed`, `notSimulated`, `ignored` or `overridden`.
     pub status: &'static str,
     pub source: String,
 }
@@ -109,30 +122,42 @@ pub(crate) fn link(text: &str, before: Option<&FailureScenario>) -> String {
 
 impl Report {
     pub(crate) fn new(context: &Context<'_>) -> Result<Report, String> {
-        let (lang, player) = (context.lang, Player::new(context));
-        let variants = player.variants(&Values(context.options.values.clone())).map_err(
-            |stop| match stop {
-                Stop::Error(message) => message,
-                _ => words::no_settings(lang),
-            },
-        )?;
+        let (lang, player, values) =
+            (context.lang, Player::new(*context), Values::new(context.options));
+        let variants = player.variants(&values).map_err(|stop| match stop {
+            Stop::Error(message) => message,
+            _ => words::no_settings(lang),
+        })?;
+        context.check_typed(&values)?;
         let Variants { all, verdicts, questions } = &variants;
-        let (first, application) = (&all[0], &all[0].application);
+        let losses = [Outcome::Lost, Outcome::NeverProcessed];
+        let worst = losses.into_iter().find_map(|it| variants.with_verdict(it, Verdict::Yes));
+        let first = worst.unwrap_or(&all[0]);
+        let application = &first.application;
         let improvement = Improvement::find(&player, first);
         let row = |outcome: Outcome| {
             let verdict = verdicts[outcome as usize];
+            let has_verdict = first.verdicts[outcome as usize] == verdict;
+            let shown =
+                variants.with_verdict(outcome, verdict).filter(|_| !has_verdict).unwrap_or(first);
             let mut failures =
-                Vec::from_iter(first.runs.showing(outcome).filter(|_| verdict == Verdict::Yes));
+                Vec::from_iter(shown.runs.showing(outcome).filter(|_| verdict == Verdict::Yes));
             // A record that is written twice is also processed twice, but the consumer's own failures say more about it.
             failures.sort_by_key(|it| {
                 outcome.side() == Side::Consumer
                     && !Failure::OF_GROUP.iter().any(|own| own.name == it.id.name)
             });
-            let causes = failures.first().zip(improvement.as_ref());
-            let causes = causes
-                .map(|(failure, it)| it.causes(&player, first, outcome, failure.id.name))
-                .unwrap_or_default();
-            let (summary, details) = wording::row(&variants, outcome, &failures, &causes, lang);
+            let causes = failures.first().zip(improvement.as_ref()).filter(|_| has_verdict);
+            let causes =
+                causes.map(|(failure, it)| it.causes(&player, first, outcome, failure.id.name));
+            let (summary, details) = wording::row(
+                &variants,
+                shown,
+                outcome,
+                &failures,
+                &causes.unwrap_or_default(),
+                lang,
+            );
             let scenario = failures.first().map(|failure| failure.text.to_string());
             let failures = failures.iter().map(|failure| failure.id.name).collect();
             (
@@ -144,18 +169,32 @@ impl Report {
             |outcome: Outcome, wanted: &[Verdict]| wanted.contains(&verdicts[outcome as usize]);
         let drops_writes =
             application.switch(SEND_ERROR) == "ignore" && is(Outcome::NotWritten, &[Verdict::Yes]);
-        let is_kept = |outcome| is(outcome, &[Verdict::No, Verdict::NoClient]);
-        let has_client = !application.settings.sides.is_empty();
-        let disasters = (has_client && questions.is_empty())
-            .then(|| Runs::play(&first.scenario, FailureClass::Disaster));
+        let has_client = *verdicts != [Verdict::NoClient; 5];
+        let keeps_records = has_client
+            && !drops_writes
+            && losses.iter().all(|it| is(*it, &[Verdict::No, Verdict::NoClient]));
+        let is_played =
+            questions.is_empty() && losses.iter().any(|it| is(*it, &[Verdict::Yes, Verdict::No]));
+        let disasters = is_played.then(|| Runs::play(&first.scenario, FailureClass::Disaster));
         let slider = |setting| application.settings.number(setting) as u8;
+        let sentences = wording::headline(context, &variants, first, drops_writes);
+        let mut uses = BTreeMap::new();
+        for (input, usage) in all.iter().flat_map(|it| &it.application.settings.uses) {
+            uses.entry(*input).and_modify(|it| *it = Use::max(*it, *usage)).or_insert(*usage);
+        }
+        let questions = wording::questions(&variants, lang);
         Ok(Report {
             version: 1,
-            headline: wording::headline(&variants, drops_writes, lang),
-            keeps_records: has_client
-                && !drops_writes
-                && is_kept(Outcome::Lost)
-                && is_kept(Outcome::NeverProcessed),
+            headline: sentences.join(" "),
+            sentences,
+            harm: match () {
+                () if drops_writes || losses.iter().any(|it| variants.may_have(*it)) => {
+                    Harm::LossAfterFault
+                }
+                () if keeps_records => Harm::None,
+                () => Harm::NotKnown,
+            },
+            keeps_records,
             outcomes: Outcome::ALL.map(row).into(),
             disaster: disasters
                 .iter()
@@ -169,20 +208,30 @@ impl Report {
             setup: first.scenario.to_string(),
             change: improvement
                 .as_ref()
-                .filter(|_| questions.is_empty())
-                .and_then(|it| Change::new(context, &variants, it)),
-            questions: questions.iter().map(|question| wording::question(question, lang)).collect(),
-            switches: wording::switches(context, &variants),
+                .filter(|_| variants.questions.is_empty())
+                .and_then(|it| Change::new(&player, &variants, it)),
+            switches: wording::switches(context, &variants, &questions),
+            questions,
             warnings: [
                 wording::worse_profiles(&player, &variants),
-                wording::warnings(&application.settings, lang),
+                wording::warnings(context, application),
             ]
             .concat(),
             settings: wording::settings(application, lang),
-            assumptions: wording::assumptions(context, &variants),
-            sliders: context.topics.is_empty().then(|| [REPLICATION_FACTOR, MIN_ISR].map(slider)),
+            assumptions: wording::assumptions(context, first),
+            sliders: (!application.topic.is_described)
+                .then(|| [REPLICATION_FACTOR, MIN_ISR].map(slider)),
+            uses,
             lang,
         })
+    }
+
+    /// Whether the headline is neither a yes nor a no.
+    #[must_use]
+    pub fn is_open(&self) -> bool {
+        let losses = [Outcome::Lost, Outcome::NeverProcessed].map(|outcome| self.verdict(outcome));
+        !losses.contains(&Verdict::Yes)
+            && (losses.contains(&Verdict::NotKnown) || losses == [Verdict::NoClient; 2])
     }
 
     #[must_use]
@@ -191,22 +240,55 @@ impl Report {
     }
 }
 
+/// The options with a new value for a setting that no diff changes.
+fn choose(options: &mut Options, setting: &Setting, value: &str) {
+    let (overrides, count) = (options.overrides, value.parse().ok());
+    options.overrides = match setting {
+        _ if setting == REPLICATION_FACTOR => overrides.with_replication_factor(count),
+        _ if setting == MIN_ISR => overrides.with_min_insync_replicas(count),
+        _ if setting == UNCLEAN => overrides.with_unclean(Some(UncleanElection::Disabled)),
+        _ => return options.values.push((setting.name.to_owned(), value.to_owned())),
+    };
+}
+
 impl Change {
+    /// Edits the files and reads them again. If that does not give the promised answer, the user is asked to set the values.
+    fn new(player: &Player<'_>, variants: &Variants, improvement: &Improvement) -> Option<Change> {
+        [true, false]
+            .into_iter()
+            .find_map(|edits_files| Change::prove(player, variants, improvement, edits_files))
+    }
+
     /// The variants have one scenario, but each can have its settings on other lines.
-    fn new(
-        context: &Context<'_>,
+    fn prove(
+        player: &Player<'_>,
         variants: &Variants,
         improvement: &Improvement,
+        edits_files: bool,
     ) -> Option<Change> {
-        let (before, Improvement { changes, after }) = (&variants.all[0], improvement);
-        let (of_topic, of_clients): (Vec<_>, Vec<_>) =
-            changes.iter().partition(|(setting, _)| setting.side == Side::Topic);
-        let edits = |variant: &Variant| {
-            Vec::from_iter(of_clients.iter().map(|(setting, value)| {
-                Edit::new(context.files, &variant.application.given, setting, value)
-            }))
+        let (context, before) = (player.context, &variants.all[0]);
+        let Improvement { changes, after } = improvement;
+        let (mut edits, mut options, mut by_hand) =
+            (Edits::default(), context.options.clone(), Vec::new());
+        for (setting, value) in changes {
+            let mut given = variants.all.iter().map(|it| &it.application.given);
+            let is_of_client = setting.side != Side::Topic;
+            if !(edits_files
+                && is_of_client
+                && given.all(|it| edits.set(context.files, it, setting, value).is_some()))
+            {
+                choose(&mut options, setting, value);
+                by_hand.extend(is_of_client.then_some(*setting));
+            }
+        }
+        let files = context.files.with_texts(&edits.apply(context.files))?;
+        let proof =
+            player.with(context.with(&files, &options)).variants(&Values::new(&options)).ok()?;
+        let is_as_promised = |it: &Variant| {
+            harm(it, before) == harm(after, before) && it.simulated == after.simulated
         };
-        let verdicts: Verdicts = after.verdicts;
+        proof.all.iter().all(is_as_promised).then_some(())?;
+
         let cured = Outcome::ALL.into_iter().find_map(|outcome| {
             let is_cured = |failure: &&FailureScenario| {
                 after.runs.showing(outcome).all(|it| it.id != failure.id)
@@ -221,14 +303,18 @@ impl Change {
             let (same, _) = after.runs.0.iter().find(|(it, _)| it.id == failure.id)?;
             Some(link(&same.text, Some(failure)))
         });
+        let of_topic = changes.iter().filter(|(setting, _)| setting.side == Side::Topic);
         Some(Change {
-            diff: diff::write(variants.all.iter().flat_map(edits).collect::<Option<_>>()?),
-            topic: of_topic
-                .iter()
-                .map(|(setting, value)| format!("{}={value}", setting.name))
-                .collect(),
-            outcomes: Outcome::ALL.into_iter().zip(verdicts.map(possible)).collect(),
-            sentences: wording::change(before, improvement, context.lang),
+            diff: edits.write(context.files),
+            topic: of_topic.map(|(setting, value)| format!("{}={value}", setting.name)).collect(),
+            outcomes: Outcome::ALL.into_iter().zip(proof.verdicts.map(possible)).collect(),
+            sentences: wording::change(
+                before,
+                improvement,
+                &proof.verdicts,
+                &by_hand,
+                context.lang,
+            ),
             comparison,
         })
     }

@@ -3,10 +3,10 @@
 use highwater_application::{EXAMPLE, Outcome};
 use highwater_assessment::plain;
 
-use crate::{letters, pasted, try_files, value};
+use crate::{given, letters, pasted, topic, try_files, value};
 
 const PRODUCER: &str = "spring.kafka.producer.properties.";
-const LISTENER: &str = "spring.kafka.consumer.group-id=g\n";
+const LISTENER: &str = "spring.kafka.consumer.auto-offset-reset=earliest\n";
 
 #[track_caller]
 fn assert_rows(cases: &[(&str, &str, &str)]) {
@@ -48,29 +48,42 @@ fn a_producer() {
 
 #[test]
 fn a_consumer() {
+    const EARLIEST: &str = "auto.offset.reset=earliest";
+    let manual = |lines| format!("{EARLIEST}\nenable.auto.commit=false\n{lines}");
+    let acknowledges = |line| format!("{LISTENER}spring.kafka.listener.ack-mode=manual\n{line}");
     assert_rows(&[
         // `close` commits what was polled.
-        ("group.id=g", "", "---yy"),
-        ("group.id=g", "failed-record=dead-letter", "---ny"),
-        ("group.id=g", "failed-record=dead-letter processing=other-thread", "---yy"),
-        ("group.id=g\nenable.auto.commit=false", "", "---ny"),
+        (EARLIEST, "", "---yy"),
+        (EARLIEST, "failed-record=dead-letter", "---ny"),
+        (EARLIEST, "failed-record=dead-letter processing=other-thread", "---yy"),
+        (&manual(""), "", "---ny"),
+        (&manual("max.poll.records=1"), "processing=after-commit", "---y?"),
+        (&manual(""), "redelivery=ignore", "---nn"),
+        (&manual("group.protocol=consumer\ngroup.instance.id=a"), "", "---ny"),
+        (&manual("session.timeout.ms=1800000\nmax.poll.interval.ms=2147483647"), "", "---ny"),
+        // A new partition has no commit.
+        ("enable.auto.commit=false", "", "---yy"),
+        ("spring.kafka.consumer.group-id=g", "failed-record=dead-letter", "---yy"),
+        (&acknowledges(""), "failed-record=dead-letter", "---?y"),
+        (&acknowledges(""), "failed-record=dead-letter processing=inline", "---ny"),
+        (&acknowledges(""), "failed-record=dead-letter processing=workers", "---y?"),
         (
-            "group.id=g\nenable.auto.commit=false\nmax.poll.records=1",
-            "processing=after-commit",
-            "---y?",
+            &acknowledges("spring.kafka.listener.async-acks=true"),
+            "failed-record=dead-letter",
+            "---ny",
         ),
-        ("group.id=g\nenable.auto.commit=false", "redelivery=ignore", "---nn"),
-        ("group.protocol=consumer\ngroup.instance.id=a\nenable.auto.commit=false", "", "---ny"),
         (
-            "session.timeout.ms=1800000\nmax.poll.interval.ms=2147483647\nenable.auto.commit=false",
-            "",
+            &acknowledges("spring.kafka.listener.async-acks=true"),
+            "failed-record=dead-letter processing=workers",
             "---ny",
         ),
         (LISTENER, "", "---yy"),
         (LISTENER, "failed-record=dead-letter", "---ny"),
         (LISTENER, "failed-record=dead-letter processing=other-thread", "---y?"),
         (
-            "spring.kafka.listener.ack-mode=record\nspring.kafka.retry.topic.enabled=true",
+            &format!(
+                "{LISTENER}spring.kafka.listener.ack-mode=record\nspring.kafka.retry.topic.enabled=true"
+            ),
             "",
             "---ny",
         ),
@@ -87,7 +100,9 @@ fn what_is_not_simulated_leaves_open_the_answers_that_it_could_change() {
         ("spring.cloud.stream.kafka.binder.brokers=a", "?????"),
         ("spring.kafka.streams.application-id=a", "?y??y"),
         ("spring.config.import=configserver:http://localhost", "?y??y"),
-        ("spring.config.import=optional:file:.env[.properties]", "nynny"),
+        ("spring.config.import=optional:file:.env[.properties]", "?y??y"),
+        ("spring.kafka.template.transaction-id-prefix=tx-", "nynny"),
+        ("app.kafka.acks=all", "nynny"),
         ("app.kafka.acks=1", "?y?ny"),
     ] {
         assert_eq!(letters(&pasted(&with(line), "failed-record=dead-letter")), expected, "{line}");
@@ -112,15 +127,8 @@ fn only_a_known_no_keeps_records() {
 
 #[test]
 fn a_description_gives_the_topic() {
-    let topic = |name: &str, replicas: &str, configs: &str| {
-        let rf = replicas.split(',').count();
-        format!(
-            "Topic: {name}\tTopicId: x\tPartitionCount: 1\tReplicationFactor: {rf}\tConfigs: {configs}\n\
-             \tTopic: {name}\tPartition: 0\tLeader: 1\tReplicas: {replicas}\tIsr: {replicas}\n"
-        )
-    };
     let (single, safe) =
-        (topic("views", "1", ""), topic("orders", "1,2,3", "min.insync.replicas=3"));
+        (topic("views", "1", "1", ""), topic("orders", "1,2,3", "1,2,3", "min.insync.replicas=3"));
     let file = "spring:\n  kafka:\n    producer:\n      acks: all\n";
     let prompt = "$ kafka-topics.sh --describe\n";
     for report in [
@@ -190,4 +198,80 @@ fn a_file_of_variables_gives_a_placeholder_its_value() {
         ("prod.env", "KAFKA_ACKS=1\nPORT=80"),
     ];
     assert_eq!(letters(&try_files(&files, "").unwrap()), "yyy--");
+}
+
+#[test]
+fn the_name_of_the_topic_is_resolved_as_any_value() {
+    let topics = topic("orders", "1,2,3", "1,2,3", "min.insync.replicas=2")
+        + &topic("payments", "1", "1", "");
+    for (lines, options, expected) in [
+        ("spring.kafka.template.default-topic: ${TOPIC:payments}", "", "y"),
+        ("spring.kafka.template.default-topic: ${TOPIC:payments}", "+TOPIC=orders", "n"),
+        ("spring.kafka.template.default-topic: ${TOPIC}", "", "?"),
+        ("app.topic: ${OUT:payments}", "", "y"),
+        ("app.topic: payments\n---\napp.topic: orders", "", "n"),
+        ("app.topics.in: orders\napp.out: payments", "", "?"),
+        ("app.topic: refunds", "", "?"),
+        ("", "", "?"),
+    ] {
+        let files = format!(
+            "==> application.yml\nspring.application.name: orders\nspring.kafka.producer.acks: all\n{lines}\n==> t.txt\n{topics}"
+        );
+        assert_eq!(&letters(&given(&files, options))[..1], expected, "{lines} {options}");
+    }
+}
+
+#[test]
+fn a_short_isr_and_a_single_copy_of_the_offsets_are_played() {
+    let with = |settings: &str, topics: &str| {
+        given(&format!("==> a.properties\n{settings}\n==> t.txt\n{topics}"), "")
+    };
+    let short = with("acks=all", &topic("orders", "1,2,3", "1", "min.insync.replicas=1"));
+    assert_eq!(letters(&short), "yyn--");
+    assert!(short.headline.contains("only 1 of 3 replicas in sync"), "{}", short.headline);
+    assert_eq!(short.change.unwrap().topic, ["min.insync.replicas=2"]);
+    assert_eq!(
+        letters(&with("acks=all", &topic("orders", "1,2,3", "1,2", "min.insync.replicas=1"))),
+        "nyn--"
+    );
+
+    let topics = topic("orders", "1,2,3", "1,2,3", "min.insync.replicas=2")
+        + &topic("__consumer_offsets", "1", "1", "");
+    for (reset, outcome) in
+        [("latest", Outcome::NeverProcessed), ("earliest", Outcome::ProcessedTwice)]
+    {
+        let report = with(&format!("enable.auto.commit=false\nauto.offset.reset={reset}"), &topics);
+        assert!(report.outcomes[&outcome].failures.contains(&"offsets-disk-dies"), "{reset}");
+    }
+}
+
+#[test]
+fn the_headline_states_its_conditions() {
+    let json = format!("{LISTENER}spring.kafka.consumer.value-deserializer=a.JsonDeserializer");
+    for (text, options, part, is_stated) in [
+        (
+            "acks=all",
+            "",
+            "assumes a topic with replication factor 3 and min.insync.replicas=2",
+            true,
+        ),
+        ("acks=all", "", "code that handles failed writes", true),
+        ("acks=all", "send-error=handle", "code that handles failed writes", false),
+        ("linger.ms=1", "", "a Java client of 3.0 or later", true),
+        ("spring.kafka.producer.acks=${ACKS:all}", "", "an environment without ACKS", true),
+        (LISTENER, "", "Unless your code has a dead letter topic", true),
+        (LISTENER, "failed-record=skip", "Unless", false),
+        ("spring.kafka.consumer.group-id=g", "", "Unless", false),
+        (&json, "failed-record=dead-letter", "can’t be deserialized blocks its partition", true),
+        (&json.replace("Json", "ErrorHandling"), "", "deserialized", false),
+    ] {
+        let headline = pasted(text, options).headline;
+        assert_eq!(headline.contains(part), is_stated, "{headline}");
+    }
+    let details = |text| pasted(text, "").outcomes[&Outcome::NotWritten].details.concat();
+    assert!(
+        details("retries=3").contains("retries=3 (line 1)")
+            && !details("retries=3").contains("120 s")
+    );
+    assert!(details("acks=all").contains("120 s"));
 }

@@ -5,11 +5,9 @@ use crate::{letters, pasted, try_files, value};
 #[track_caller]
 fn assert_acks(files: &[(&str, &str)], options: &str, expected: &str) {
     let report = try_files(files, options).unwrap();
-    assert_eq!(
-        (value(&report, "acks"), report.questions.len()),
-        (expected, 0),
-        "{files:?} {options}"
-    );
+    // A profile without a file gets a question too.
+    let questions = report.questions.iter().filter(|it| !it.name.starts_with("application-"));
+    assert_eq!((value(&report, "acks"), questions.count()), (expected, 0), "{files:?} {options}");
 }
 
 #[test]
@@ -94,6 +92,12 @@ fn profiles_are_decided_as_spring_boot_does() {
         ("spring.profiles.active: dev", "dev", "spring.profiles.active=prod", "all"),
         ("spring.profiles.active: ${STAGE:dev}", "test, dev", "", "1"),
         ("spring.profiles.active: ${STAGE:dev}", "dev", "STAGE=prod", "all"),
+        (
+            "spring.profiles.active: a\nspring.profiles.group.a[0]: b\nspring.profiles.group.a[1]: dev",
+            "dev",
+            "",
+            "1",
+        ),
         ("spring.profiles.default: dev", "dev", "", "1"),
         ("spring.profiles.active: a\nspring.profiles.include: [dev]", "dev", "", "1"),
         ("spring.profiles.group.local: [db, dev]", "dev", "spring.profiles.active=local", "1"),
@@ -131,7 +135,7 @@ fn an_open_value_gets_a_question_only_if_it_matters() {
         ("acks=${ACKS}\nenable.idempotence=true".to_owned(), "", "nyn--"),
         ("spring.kafka.bootstrap-servers=${SERVERS}\nspring.kafka.producer.properties.linger.ms=${LINGER}".to_owned(), "", "nyn--"),
         ("spring.profiles: dev\nspring.kafka.producer.retries: 3".to_owned(), "client-version", "?y?--"),
-        (logged("-1") + &logged("1"), "producer", "?yy--"),
+        (logged("-1") + &logged("1"), "producer", "yyy--"),
         (logged("1") + &logged("1"), "", "yyy--"),
     ] {
         let report = pasted(&text, "");
@@ -168,7 +172,7 @@ fn a_file_has_the_clients_that_it_names() {
         ("b.properties", "group.id=g\nrequest.timeout.ms=2000"),
     ];
     assert_eq!(value(&try_files(&files, "").unwrap(), "request.timeout.ms"), "1000");
-    let log = "ConsumerConfig values:\nenable.auto.commit = false // manual\n";
+    let log = "ConsumerConfig values:\nauto.offset.reset = earliest\nenable.auto.commit = false // manual\n";
     assert_eq!(letters(&pasted(log, "")), "---ny");
     assert_eq!(letters(&pasted(&format!("INFO 1 --- [main] o.a.k.{log}"), "")), "---yy");
 }

@@ -25,7 +25,7 @@ fn the_clients_log_what_was_computed_and_the_failure_does_what_was_predicted() {
         let in_log = Vec::from_iter(
             logged.settings.iter().filter(|it| it.status == "read" && it.side != Some("topic")),
         );
-        assert_eq!(in_log.len(), 19, "{failure}");
+        assert_eq!(in_log.len(), 21, "{failure}");
         for setting in in_log {
             assert_eq!(
                 Some(crate::value(&computed, &setting.name)),

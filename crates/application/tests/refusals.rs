@@ -11,14 +11,9 @@ fn an_error_names_its_place_and_its_cause() {
             "line 4: spring.kafka.producer has a value in place of settings",
         ),
         (
-            "map.yml",
-            "apiVersion: v1\ndata:\n  application.yml: |\n    spring:\n      kafka.producer.acks: 1",
-            "map.yml:4: Highwater does not read Spring’s settings inside",
-        ),
-        (
-            "",
-            "services:\n  app:\n    environment:\n      - SPRING_KAFKA_PRODUCER_ACKS=0",
-            "line 4: Highwater does not read",
+            "a.env",
+            "SPRING_APPLICATION_JSON={\"a\":",
+            "a.env:1: the value of SPRING_APPLICATION_JSON",
         ),
         (
             "",
@@ -99,5 +94,25 @@ fn an_error_names_its_place_and_its_cause() {
     ] {
         let error = try_files(&[(name, text)], "").unwrap_err();
         assert!(error.contains(expected), "{error}");
+    }
+}
+
+#[test]
+fn a_typed_value_is_applied_or_refused() {
+    let files = [(
+        "application.yml",
+        "spring.kafka.producer.acks: all\nspring.kafka.bootstrap-servers: ${SERVERS}",
+    )];
+    for name in ["spring.kafka.producer.acks", "SPRING_KAFKA_PRODUCER_ACKS", "acks"] {
+        assert_eq!(crate::letters(&try_files(&files, &format!("+{name}=1")).unwrap()), "yyy--");
+    }
+    assert!(try_files(&files, "+SERVERS=a").unwrap().keeps_records);
+    for (options, expected) in [
+        ("+ACKS=1", "Nothing uses the value of ACKS"),
+        ("+spring.kafka.producer.ack=1", "Nothing uses"),
+        ("+other.yml=ignored", "other.yml can’t be ignored"),
+        ("+prefer=application.yml", "No file can be preferred"),
+    ] {
+        assert!(try_files(&files, options).unwrap_err().starts_with(expected), "{options}");
     }
 }

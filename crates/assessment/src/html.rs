@@ -149,7 +149,8 @@ impl Html {
     fn code(&mut self, text: &str, copy: Option<&str>) {
         self.element("div", "commands", |out| {
             out.0.push_str("<pre tabindex=\"0\">");
-            out.text(text);
+            // A browser drops a carriage return that is not a reference, and a diff needs it.
+            out.0.push_str(&escaped(text).replace('\r', "&#13;"));
             out.close("pre");
             if let Some(label) = copy {
                 out.0.push_str("<button type=\"button\" aria-live=\"polite\" data-copy>");

@@ -2,36 +2,44 @@
 
 use clap::builder::PossibleValuesParser;
 use highwater_application::{
-    CLIENT_VERSION, Input, Options, Outcome, PROFILE, SWITCHES, TOPIC, WITH_CONSUMER, WITH_PRODUCER,
+    CLIENT_VERSION, IGNORED, Input, Options, Outcome, PREFER, PROFILE, Part, Request, SWITCHES,
+    TOPIC, WITH_CONSUMER, WITH_PRODUCER,
 };
 use highwater_args::{NameParser, TopicFlags, VersionFlags};
 use highwater_assessment::plain;
+use highwater_cluster_check::cluster;
 
 use crate::args::LangArgs;
-use crate::before::input;
+use crate::before::{clock, input};
 use crate::outcome::{CommandResult, Exit};
-use crate::{report, wrap};
+use crate::{findings, report, wrap};
 
 const AFTER_HELP: &str = "\
 Exits with 1 if a record can be lost or never processed, or if that is not known.
 
 Examples:
   highwater app application.yml --failed-record dead-letter
-  highwater app application.yml --profile prod --failed-record stop --rf 2
+  highwater app application.yml --set acks=all --failed-record stop --rf 2
   highwater app application.yml --scenario processedTwice";
 
 #[derive(clap::Args)]
 #[command(after_help = AFTER_HELP)]
 pub(crate) struct AppArgs {
-    /// Spring Boot's YAML or properties, client properties, a client's log, or - for stdin. One file can describe the topic
+    /// Spring Boot's YAML or properties, client properties, a client's log, or - for stdin. Other files are searched for settings, or describe the topic
     #[arg(value_name = "FILE", required = true, value_hint = clap::ValueHint::FilePath)]
     files: Vec<String>,
     /// The active profiles of Spring, separated by commas
     #[arg(long, value_name = "NAME", action = clap::ArgAction::Append)]
     profile: Vec<String>,
-    /// The value of a placeholder
+    /// The value of a placeholder, of a property of Spring, or of a client's setting
     #[arg(long, value_name = "NAME=VALUE", value_parser = pair, action = clap::ArgAction::Append)]
     set: Vec<(String, String)>,
+    /// A file or a key that has no effect on the clients, or a missing file; repeatable
+    #[arg(long, value_name = "NAME", value_delimiter = ',')]
+    ignore: Vec<String>,
+    /// The file that takes precedence where nothing shows the order; repeatable
+    #[arg(long, value_name = "FILE", value_delimiter = ',')]
+    prefer: Vec<String>,
     /// The application's topic, if several are described
     #[arg(long, value_name = "NAME")]
     topic: Option<String>,
@@ -92,17 +100,59 @@ impl AppArgs {
             (WITH_CONSUMER, self.with_consumer.then(|| "true".to_owned())),
         ]);
         let named = named.filter_map(|(name, value)| Some((name.to_owned(), value?)));
-        let values = self.set.iter().cloned().chain(named).collect();
-        Options { overrides: self.settings.0.over(&self.version.0), values, ..Options::default() }
+        let ignored = self.ignore.iter().map(|name| (name.clone(), IGNORED.to_owned()));
+        let preferred =
+            (!self.prefer.is_empty()).then(|| (PREFER.to_owned(), self.prefer.join(",")));
+        Options {
+            overrides: self.settings.0.over(&self.version.0),
+            values: named.collect(),
+            typed: self.set.iter().cloned().chain(ignored).chain(preferred).collect(),
+            ..Options::default()
+        }
     }
 }
 
 pub(crate) fn app(args: &AppArgs) -> Result<CommandResult, CommandResult> {
-    let texts = args.files.iter().map(|name| input::read(name)).collect::<Result<Vec<_>, _>>()?;
+    let (lang, sources) = (args.lang.get(), input::open_all(args.files.iter())?);
+    let names = args.files.iter().map(|name| if name == "-" { "" } else { name });
     let inputs =
-        Vec::from_iter(args.files.iter().zip(&texts).map(|(name, text)| Input { name, text }));
-    let answer = highwater_application::check(&inputs, &args.options(), args.lang.get())
-        .map_err(CommandResult::bad_input)?;
+        Vec::from_iter(names.zip(&sources).map(|(name, source)| Input::streamed(name, &**source)));
+    let mut cluster = cluster::Options::default();
+    (cluster.is_brief, cluster.now) = (true, Some(clock()));
+    let request = Request {
+        part: Some(Part::Application),
+        cluster: &cluster,
+        application: &args.options(),
+        lang,
+    };
+    let whole = highwater_application::answer(&inputs, request, &mut |_| {});
+    let [above, below] = findings::around(&whole, Part::Application, lang);
+    let for_people = |answer: &highwater_application::Report| {
+        let text = format!(
+            "{above}{}\n\n{}{below}",
+            answer.headline,
+            plain::write(&answer.document(None))
+        );
+        let (diff, width) =
+            (answer.change.as_ref().map_or("", |it| &it.diff), wrap::width(&std::io::stdout()));
+        let line = |line: &str| match diff.split_inclusive('\n').any(|it| it == line) {
+            true => line.to_owned(),
+            false => wrap::wrap(line.trim_end_matches('\n'), width) + "\n",
+        };
+        text.split_inclusive('\n').map(line).collect()
+    };
+    let answer = whole.report().map_err(|error| {
+        let text = match &whole.application {
+            _ if args.json || args.scenario.is_some() => String::new(),
+            Some(Ok(rest)) => for_people(rest),
+            _ if whole.findings.is_empty() && whole.files.len() == 1 => String::new(),
+            _ => format!("{above}{below}"),
+        };
+        CommandResult {
+            text,
+            ..CommandResult::bad_input(error + &findings::other_commands(&whole, "app"))
+        }
+    })?;
     if let Some(outcome) = args.scenario {
         let row = &answer.outcomes[&outcome];
         let absent = || {
@@ -114,23 +164,8 @@ pub(crate) fn app(args: &AppArgs) -> Result<CommandResult, CommandResult> {
         };
         return row.scenario.clone().map(CommandResult::fine).ok_or_else(absent);
     }
-    let text = if args.json {
-        report::pretty(&answer)
-    } else {
-        let text = format!("{}\n\n{}", answer.headline, plain::write(&answer.document(None)));
-        let (diff, width) = (
-            answer.change.as_ref().map_or("", |change| &change.diff),
-            wrap::width(&std::io::stdout()),
-        );
-        let line = |line| {
-            if diff.lines().any(|it| it == line) {
-                format!("{line}\n")
-            } else {
-                wrap::wrap(line, width) + "\n"
-            }
-        };
-        text.lines().map(line).collect()
-    };
+    let text =
+        if args.json { report::pretty(&whole.with_report(answer)) } else { for_people(answer) };
     let exit = if answer.keeps_records { Exit::Fine } else { Exit::Failed };
     Ok(CommandResult { exit, ..CommandResult::fine(text) })
 }

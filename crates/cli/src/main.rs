@@ -12,6 +12,7 @@ mod compare;
 mod describe;
 mod explore;
 mod failures;
+mod findings;
 mod help;
 mod list;
 mod outcome;

@@ -94,8 +94,9 @@ fn shown(text: &str) -> Cow<'_, str> {
         return Cow::Borrowed(text);
     }
     let mut shown = String::with_capacity(text.len() + 16);
-    for c in text.chars() {
-        if is_obeyed(c) {
+    for (index, c) in text.char_indices() {
+        // A diff keeps the line endings of its file, and these move no text.
+        if is_obeyed(c) && !text[index..].starts_with("\r\n") {
             shown.push_str(&format!("\\u{:04x}", u32::from(c)));
         } else {
             shown.push(c);

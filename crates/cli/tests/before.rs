@@ -283,7 +283,12 @@ fn the_exit_code_says_whether_a_broker_can_be_restarted() {
         ("quorum.txt", "--restart 2 --separate-controllers", 0),
     ] {
         let mut call = command(&["before", "--describe", case]);
-        let output = call.args(arguments.split(' ')).current_dir(CASES).output().expect("it runs");
+        let output = call
+            .args(arguments.split(' '))
+            .arg("--all-topics")
+            .current_dir(CASES)
+            .output()
+            .expect("it runs");
         assert_eq!(code(&output), expected, "{case} {arguments}: {output:?}");
     }
 }
@@ -303,7 +308,8 @@ fn an_error_names_the_file_that_has_it() {
 
 #[test]
 fn the_manual_shows_the_current_output() {
-    let (described, quorum) = (format!("{CASES}/bom.txt"), format!("{CASES}/three-voters.txt"));
+    let (described, quorum) =
+        (format!("{CASES}/with-offsets.txt"), format!("{CASES}/three-voters.txt"));
     for (manual, lang) in [
         (include_str!("../../../docs/my-cluster.md"), "en"),
         (include_str!("../../../docs/ko/my-cluster.md"), "ko"),

@@ -41,7 +41,7 @@ fn a_compose_file_gives_the_voters_and_minimums_for_the_topics() {
     .enumerate()
     {
         let path = file(&format!("files-voters-{index}.txt"), text);
-        let output = highwater(&["before", "--describe", &path, option]);
+        let output = highwater(&["before", "--describe", &path, "--all-topics", option]);
         let said = String::from_utf8_lossy(&output.stdout);
         assert!(code(&output) == exit && said.contains(reason), "{index}: {said}");
     }

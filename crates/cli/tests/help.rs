@@ -8,7 +8,10 @@ use crate::snapshot::replay;
 
 /// The files that the examples name.
 const FILES: [(&str, &str); 5] = [
-    ("application.yml", "spring.kafka.producer.acks: all\nspring.kafka.consumer.group-id: g\n"),
+    (
+        "application.yml",
+        "spring.kafka.producer.acks: all\nspring.kafka.consumer.auto-offset-reset: earliest\n",
+    ),
     ("my.hw", "scenario my\ncluster brokers=3 kafka=4.4\ntopic t rf=3\nproduce a\nuntil acked a\n"),
     ("topics.txt", include_str!("../../cluster-check/tests/transcripts/empty-broker/in0.txt")),
     ("quorum.txt", "LeaderId: 101\nCurrentVoters: [101,102,103]\nCurrentObservers: [1,2,3,4]\n"),

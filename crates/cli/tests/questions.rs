@@ -52,8 +52,13 @@ fn before(case: &str, arguments: &str) -> Output {
     let snapshot = fs::read_to_string(folder(case).join("in0.json")).unwrap_or_default();
     let snapshot: serde_json::Value = serde_json::from_str(&snapshot).unwrap_or_default();
     let now = snapshot["takenAt"].as_str().into_iter().flat_map(|time| ["--now", time]);
-    let words =
-        Vec::from_iter(["before"].into_iter().chain(arguments.split_whitespace()).chain(now));
+    let words = Vec::from_iter(
+        ["before"]
+            .into_iter()
+            .chain(arguments.split_whitespace())
+            .chain(now)
+            .chain(arguments.contains("in0").then_some("--all-topics")),
+    );
     command(&words).env_remove("NO_COLOR").current_dir(folder(case)).output().unwrap()
 }
 

@@ -23,7 +23,7 @@ const REDUCED: &str = "Leader: 0\tReplicas: 0\tIsr: 0\tElr: 1,2\tLastKnownElr: "
 
 /// The answer, whether it is yes or no.
 fn text(arguments: &[&str]) -> String {
-    let output = highwater(&[arguments, &["--separate-controllers"]].concat());
+    let output = highwater(&[arguments, &["--separate-controllers", "--all-topics"]].concat());
     assert!(
         code(&output) <= 1 && output.stderr.is_empty(),
         "{}",

@@ -1,8 +1,11 @@
-//! Answers whatever an operator pastes or attaches. The command and the page both start here.
+//! Answers whatever an operator pastes or attaches. `highwater_application::answer` gives it the inputs that are about a cluster.
 
+use highwater_cluster_input::Wanted;
+use highwater_cluster_input::described::Limit;
 use highwater_cluster_input::paste::blocks;
 use highwater_cluster_input::paste::blocks::compose::Format;
 use highwater_cluster_input::paste::blocks::{Block, Input};
+use highwater_input::is_log;
 use highwater_messages::Lang;
 
 use crate::Objection;
@@ -74,4 +77,24 @@ fn partitions_in(block: &Block<'_>) -> Vec<(String, u32)> {
         Block::Checkpoint(file) => file.offsets.keys().cloned().collect(),
         _ => Vec::new(),
     }
+}
+
+/// Whether the readers of a cluster know the format, even if the text is damaged or cut off.
+#[must_use]
+pub fn describes_cluster(text: &str) -> bool {
+    let has_data = text.lines().any(|line| !line.trim().is_empty() && !line.starts_with('#'));
+    let is_known = |block: &Block<'_>| match block {
+        Block::Skipped { .. } => false,
+        Block::Cluster { file, .. } if file.format == Format::Compose => {
+            file.services.iter().any(|it| it.is_server())
+        }
+        Block::Topics { paste, .. } => match &**paste {
+            Err(error) if error.wanted == Wanted::KnownFormat => false,
+            Err(error) if error.wanted == Wanted::KnownContent => has_data,
+            Err(error) => error.wanted != Wanted::Within(Limit::SkippedLines),
+            Ok(_) => true,
+        },
+        _ => true,
+    };
+    text.lines().any(is_log) || blocks::read(&[Input::new("", text)]).iter().any(is_known)
 }

@@ -5,7 +5,7 @@
 //! [`cluster::analyze`] answers for a whole cluster. The engine's verdicts say what is lost:
 //! no rule of Kafka is decided here, and nothing opens a file.
 //!
-//! The command and the page start at `inputs::check`, which also explains logs, checkpoints, definitions of clusters and consumer groups.
+//! `inputs::check` also explains logs, checkpoints, definitions of clusters and consumer groups.
 
 pub mod cluster;
 mod endurance;

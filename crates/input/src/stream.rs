@@ -25,6 +25,11 @@ pub trait Source: fmt::Debug + Sync + RefUnwindSafe {
     /// # Errors
     /// The bytes can't be read, or no longer exist.
     fn for_each_chunk(&self, visit: Visit<'_>) -> io::Result<()>;
+
+    /// The text of a small file with the line endings that it was saved with, for a diff. `None` if a diff can't keep its encoding.
+    fn saved_text(&self) -> Option<String> {
+        None
+    }
 }
 
 impl Source for Vec<u8> {
@@ -34,6 +39,10 @@ impl Source for Vec<u8> {
 
     fn for_each_chunk(&self, visit: Visit<'_>) -> io::Result<()> {
         read_chunks(&mut &self[..], self.len(), visit)
+    }
+
+    fn saved_text(&self) -> Option<String> {
+        (!self.contains(&0)).then(|| String::from_utf8_lossy(self).into_owned())
     }
 }
 

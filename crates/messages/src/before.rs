@@ -201,7 +201,6 @@ messages! {
     assumptions() = BeforeAssumptions;
     assume_basics(releases) = BeforeAssumeBasics;
     assume_quorum() = BeforeAssumeQuorum;
-    assume_no_other_topics() = BeforeAssumeNoOtherTopics;
     assume_nothing_fetched() = BeforeAssumeNothingFetched;
     assume_complete() = BeforeAssumeComplete;
     assume_observers(ids) = BeforeAssumeObservers;

@@ -11,7 +11,7 @@ use highwater_assessment::comparison::Comparison;
 use highwater_messages::Lang;
 use highwater_protocol::control::UncleanElection;
 use highwater_protocol::produce::Acks;
-use highwater_scenario::failures::Failure;
+use highwater_scenario::failures::{Failure, FailureClass};
 use highwater_scenario::model::Scenario;
 use highwater_scenario::{Settings, Setup, WrittenSetup};
 use serde::Serialize;
@@ -181,6 +181,14 @@ impl<'a> FailureResults<'a> {
     pub fn scenarios(cluster: Option<&Scenario>) -> Vec<FailureScenario> {
         let failures = [Failure::NONE].into_iter().chain(Failure::in_table(cluster));
         failures.flat_map(|failure| FailureScenario::rows(failure, cluster)).collect()
+    }
+
+    /// Those of one class.
+    #[must_use]
+    pub fn scenarios_of(class: FailureClass, cluster: &Scenario) -> Vec<FailureScenario> {
+        let failures = [Failure::NONE].into_iter().chain(Failure::in_table(Some(cluster)));
+        let failures = failures.filter(|failure| failure.class() == class);
+        failures.flat_map(|failure| FailureScenario::rows(failure, Some(cluster))).collect()
     }
 
     /// Compares a column with another; `None` while `result` lacks a run.

@@ -3,7 +3,7 @@
 import type { Settings } from "./settings.ts";
 
 export interface AppFile {
-  /** Its name gives the format, and the profile of a file such as `application-prod.yml`. */
+  /** Its path gives the format, the place in Spring's order, and the profile of a file such as `application-prod.yml`. */
   name?: string;
   text: string;
 }
@@ -12,14 +12,18 @@ export interface AppFile {
 export interface AppOptions extends Pick<Settings, "kafka" | "metadata" | "rf" | "minIsr" | "unclean"> {
   /** Spring's active profiles, separated by commas. */
   profile?: string;
-  /** The values of placeholders. */
+  /** The values of placeholders, of Spring's properties and of the clients' settings. One that nothing uses is an error. */
   set?: Record<string, string>;
+  /** Files and keys that have no effect on the clients, and missing files. */
+  ignore?: string[];
+  /** The files that take precedence where nothing shows the order. */
+  prefer?: string[];
   /** The application's topic, if the files describe several. */
   topic?: string;
   /** The version of the Java clients, such as `"2.8"`. */
   clientVersion?: string;
   sendError?: "handle" | "ignore" | "resend";
-  processing?: "inline" | "other-thread" | "after-commit";
+  processing?: "inline" | "workers" | "other-thread" | "after-commit";
   failedRecord?: "skip" | "dead-letter" | "stop";
   redelivery?: "process" | "ignore";
   /** The code has a producer, even if the files have no setting of one. */
@@ -68,8 +72,12 @@ export interface AppReport {
     name: string;
     side: "producer" | "consumer" | "topic" | null;
     value: string | null;
-    status: "read" | "default" | "assumed" | "notSimulated" | "ignored";
+    status: "read" | "default" | "assumed" | "notSimulated" | "ignored" | "overridden";
     source: string;
   }[];
   assumptions: string[];
+  /** What became of each file. */
+  files: { name: string; status: "used" | "unrelated" | "notRead"; text: string }[];
+  /** The main result about the application and those about its cluster, the worst first. */
+  ranking: { part: "application" | "cluster" | "files"; harm: string; text: string }[];
 }

@@ -33,11 +33,15 @@ function named(file: string | AppFile): [string, string] {
   return [name, text];
 }
 
+function pairs(all: (readonly [string, string | boolean | undefined])[]): [string, string][] {
+  return all.flatMap(([name, value]): [string, string][] => (value === undefined ? [] : [[name, String(value)]]));
+}
+
 export async function app(files: string | AppFile | (string | AppFile)[], options: AppOptions = {}): Promise<AppReport> {
-  checkNames(options, [...Object.keys(VALUES), "set", "lang", "kafka", "metadata", "rf", "minIsr", "unclean"]);
-  const { set = {}, lang = "en", kafka, metadata, rf, minIsr, unclean } = options;
+  checkNames(options, [...Object.keys(VALUES), "set", "ignore", "prefer", "lang", "kafka", "metadata", "rf", "minIsr", "unclean"]);
+  const { set = {}, ignore = [], prefer = [], lang = "en", kafka, metadata, rf, minIsr, unclean } = options;
   const chosen = Object.entries(VALUES).map(([option, name]) => [name, options[option as keyof typeof VALUES]] as const);
-  const values = [...Object.entries(set), ...chosen].flatMap(([name, value]): [string, string][] => (value === undefined ? [] : [[name, String(value)]]));
+  const typed = [...Object.entries(set), ...ignore.map((name) => [name, "ignored"] as const), ["prefer", prefer.length > 0 ? prefer.join(",") : undefined] as const];
   await (loading ??= load());
-  return JSON.parse(checkApplication([files].flat().map(named), toQuery({ kafka, metadata, rf, minIsr, unclean }), values, lang)) as AppReport;
+  return JSON.parse(checkApplication([files].flat().map(named), toQuery({ kafka, metadata, rf, minIsr, unclean }), pairs(chosen), pairs(typed), lang)) as AppReport;
 }

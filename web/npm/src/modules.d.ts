@@ -35,7 +35,7 @@ declare module "wasm:api" {
 declare module "wasm:application" {
   export default function init(options: { module_or_path: BufferSource }): Promise<unknown>;
   export function installCatalog(lang: string, catalog: string): void;
-  export function checkApplication(files: [name: string, text: string][], settings: string, values: [name: string, value: string][], lang: string): string;
+  export function checkApplication(files: [name: string, text: string][], settings: string, values: [name: string, value: string][], typed: [name: string, value: string][], lang: string): string;
 }
 
 declare module "package:application" {

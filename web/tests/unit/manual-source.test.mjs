@@ -39,7 +39,7 @@ const taken = (seconds, name) => JSON.stringify({ ...JSON.parse(read(`crates/clu
 /** The user's files that the examples name. */
 const FILES = {
   "application.yml": "spring.kafka.producer.acks: all\n",
-  "topics.txt": read("crates/cluster-check/tests/cases/bom.txt"),
+  "topics.txt": read("crates/cluster-check/tests/cases/with-offsets.txt"),
   "quorum.txt": `NodeId LogEndOffset Lag LastFetchTimestamp LastCaughtUpTimestamp Status\n${["1 7 0 9000 9000 Leader", "2 7 0 9000 9000 Follower", "3 7 0 9000 9000 Follower"].join("\n")}\n`,
   "plan.json": '{"version":1,"partitions":[{"topic":"parcels","partition":0,"replicas":[2,1,3]}]}',
   "compose.yaml": read("crates/cluster-check/src/files/examples/compose.yaml"),

@@ -1,6 +1,6 @@
 //! before.html: a form for what an operator has, a picture of the cluster, and the report.
 //!
-//! A worker computes every verdict and sentence about the cluster. The input is sent nowhere, and only the tab's history keeps it.
+//! A worker computes every verdict and sentence about the cluster. The input is sent nowhere and kept nowhere, since it can have passwords.
 
 mod application;
 mod attachments;

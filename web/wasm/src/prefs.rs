@@ -112,16 +112,6 @@ pub(crate) fn push_entry(entry: &HistoryEntry) {
     let _ = history().map(|history| history.push_state_with_url(&entry.state(), "", Some(&url)));
 }
 
-/// Keeps the form of before.html in the present entry, so that it survives a reload and ends with the tab.
-pub(crate) fn keep_form(form: Option<&impl serde::Serialize>) {
-    replace(&serde_wasm_bindgen::to_value(&form).unwrap_or_default(), &href());
-}
-
-/// The form that [`keep_form`] has kept.
-pub(crate) fn form<T: serde::de::DeserializeOwned>() -> Option<T> {
-    serde_wasm_bindgen::from_value(history()?.state().ok()?).ok()
-}
-
 /// Replaces the address with a relative one, without a new entry in the history.
 pub(crate) fn show_address(url: &str) {
     replace(&JsValue::NULL, url);

@@ -1,11 +1,12 @@
 //! Reads the values that a client logs when it starts (`AbstractConfig.logAll`).
 
+use std::collections::BTreeSet;
 use std::sync::LazyLock;
 
 use highwater_input::clean;
 use regex_lite::Regex;
 
-use super::{Document, Entry, Format, Place};
+use super::{Entry, File, Format, Place};
 use crate::settings::{Side, is_read_from_log};
 
 const HEADINGS: [(&str, Side); 2] =
@@ -16,7 +17,7 @@ static VALUE: LazyLock<Regex> = LazyLock::new(|| {
     Regex::new(r"(?:^|\s)([a-z][a-z0-9.]*) =(?: (.*))?$").expect("a valid pattern")
 });
 
-pub(super) fn has_values(text: &str) -> bool {
+pub(crate) fn has_values(text: &str) -> bool {
     HEADINGS.iter().any(|(heading, _)| text.contains(heading))
 }
 
@@ -27,9 +28,9 @@ pub(super) fn is_of_spring(text: &str) -> bool {
         .any(|it| text.contains(it))
 }
 
-/// A document for each client. Clients with the same values have one.
-pub(super) fn read(text: &str, start: &Place) -> Vec<Document> {
-    let mut documents = Vec::<Document>::new();
+/// A file for each client. Clients with the same values have one. `lines` gets the numbers of the lines that were read.
+pub(super) fn read(text: &str, start: &Place, lines: &mut BTreeSet<usize>) -> Vec<File> {
+    let mut clients = Vec::<(Side, Vec<Entry>)>::new();
     // The last key of the present list. The keys are sorted, so another line is not taken for one of them.
     let mut last_key: Option<String> = None;
     for (line, number) in text.lines().zip(1..) {
@@ -40,18 +41,12 @@ pub(super) fn read(text: &str, start: &Place) -> Vec<Document> {
         for part in clean(line).replace("\\t", "\t").split("\\n") {
             let value = VALUE.captures(part.trim_end());
             if let Some((_, side)) = HEADINGS.iter().find(|(heading, _)| part.contains(heading)) {
-                let format = Format::Log(*side);
-                documents.push(Document {
-                    name: String::new(),
-                    format,
-                    is_spring: false,
-                    entries: Vec::new(),
-                });
+                clients.push((*side, Vec::new()));
                 last_key = Some(String::new());
             } else if part.contains("Config values:") {
                 last_key = None;
-            } else if let (Some(value), Some(last), Some(document)) =
-                (value, &mut last_key, documents.last_mut())
+            } else if let (Some(value), Some(last), Some((side, entries))) =
+                (value, &mut last_key, clients.last_mut())
                 && **last < value[1]
             {
                 let (key, value) = (&value[1], value.get(2).map_or("", |it| it.as_str()));
@@ -59,34 +54,35 @@ pub(super) fn read(text: &str, start: &Place) -> Vec<Document> {
                 let value = if value.starts_with('[') {
                     value
                 } else {
-                    value.split(' ').next().unwrap_or(value)
+                    value.trim_start_matches("class ").split(' ').next().unwrap_or(value)
                 };
                 key.clone_into(last);
                 let is_set = !["", "null", "[]"].contains(&value);
-                document.entries.extend((is_set && is_read_from_log(key)).then(|| Entry {
-                    key: key.to_owned(),
-                    inherited: 0,
-                    value: value.to_owned(),
-                    place: start.at(number),
-                    format: document.format,
-                    last_line: number,
+                lines.insert(number);
+                entries.extend((is_set && is_read_from_log(key)).then(|| {
+                    Entry::new(
+                        key.to_owned(),
+                        value.to_owned(),
+                        start.at(number),
+                        Format::Log(*side),
+                    )
                 }));
                 last_key.take_if(|key| key.starts_with("value."));
             }
         }
     }
-    let mut distinct = Vec::<Document>::new();
-    for document in documents.into_iter().filter(|document| !document.entries.is_empty()) {
-        let values = |it: &Document| {
-            Vec::from_iter(it.entries.iter().map(|it| (it.key.clone(), it.value.clone())))
-        };
-        if !distinct
-            .iter()
-            .take(100)
-            .any(|other| other.format == document.format && values(other) == values(&document))
-        {
-            distinct.push(document);
-        }
-    }
-    distinct
+    let mut seen = BTreeSet::new();
+    clients.retain(|(side, entries)| {
+        let values = entries.iter().map(|it| (it.key.clone(), it.value.clone()));
+        !entries.is_empty() && seen.insert((*side, Vec::from_iter(values)))
+    });
+    Vec::from_iter(clients.into_iter().map(|(side, entries)| File {
+        path: String::new(),
+        label: String::new(),
+        start: entries[0].place.clone(),
+        format: Format::Log(side),
+        is_spring: false,
+        is_unnamed: false,
+        documents: vec![entries],
+    }))
 }

@@ -48,7 +48,7 @@ impl Configuration {
     }
 
     fn or_default(&mut self, setting: &'static Setting, text: impl ToString, origin: Origin) {
-        let value = self.values.entry(setting).or_insert(Value { text: String::new(), origin });
+        let value = self.values.entry(setting).or_insert(Value::new(String::new(), origin));
         if value.text.is_empty() {
             value.text = text.to_string();
         }
@@ -143,6 +143,8 @@ impl Configuration {
         if self.has_container {
             self.or_default(AUTO_COMMIT, false, Origin::SpringDefault);
             self.or_default(ACK_MODE, "batch", Origin::SpringDefault);
+            self.or_default(KEY_DESERIALIZER, "StringDeserializer", Origin::SpringDefault);
+            self.or_default(VALUE_DESERIALIZER, "StringDeserializer", Origin::SpringDefault);
         }
         self.or_default(AUTO_COMMIT, true, Origin::Default);
         self.or_default(OFFSET_RESET, "latest", Origin::Default);

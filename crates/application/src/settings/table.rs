@@ -34,6 +34,8 @@ pub(crate) enum Kind {
     Size,
     Assignors,
     OffsetReset,
+    /// A class, of which only matters whether it can throw.
+    Deserializer,
     /// Any text, which is not kept.
     Name,
 }
@@ -41,6 +43,15 @@ pub(crate) enum Kind {
 const BOTH: &[&str] = &["true", "false"];
 const ACK_MODES: &[&str] =
     &["record", "batch", "time", "count", "count_time", "manual", "manual_immediate"];
+
+/// The deserializers that accept any bytes, or that catch the error of another one.
+const TOLERANT_DESERIALIZERS: [&str; 5] = [
+    "ErrorHandlingDeserializer",
+    "StringDeserializer",
+    "ByteArrayDeserializer",
+    "ByteBufferDeserializer",
+    "BytesDeserializer",
+];
 
 macro_rules! settings {
     ($($constant:ident: $side:expr, $name:literal, $property:literal, $kind:expr, $tried:expr;)*) => {
@@ -66,6 +77,7 @@ settings! {
     AUTO_COMMIT: Consumer, "enable.auto.commit", "consumer.enable-auto-commit", Kind::Boolean, BOTH;
     ACK_MODE: Consumer, "ack-mode", "listener.ack-mode", Kind::Words(ACK_MODES), &["batch", "record", "manual"];
     LISTENER_TYPE: Consumer, "listener.type", "listener.type", Kind::Words(&["single", "batch"]), &[];
+    ASYNC_ACKS: Consumer, "async-acks", "listener.async-acks", Kind::Boolean, BOTH;
     RETRY_TOPICS: Consumer, "retry.topic.enabled", "retry.topic.enabled", Kind::Boolean, BOTH;
     OFFSET_RESET: Consumer, "auto.offset.reset", "consumer.auto-offset-reset", Kind::OffsetReset, &["latest", "earliest", "none"];
     MAX_POLL_RECORDS: Consumer, "max.poll.records", "consumer.max-poll-records", Kind::Number(1), &[];
@@ -76,9 +88,11 @@ settings! {
     ASSIGNOR: Consumer, "partition.assignment.strategy", "", Kind::Assignors, &[];
     INSTANCE_ID: Consumer, "group.instance.id", "", Kind::Name, &[];
     ISOLATION_LEVEL: Consumer, "isolation.level", "consumer.isolation-level", Kind::Words(&["read_uncommitted", "read_committed"]), &[];
-    REPLICATION_FACTOR: Topic, "replication.factor", "", Kind::Number(1), &[];
-    MIN_ISR: Topic, "min.insync.replicas", "", Kind::Number(1), &[];
-    UNCLEAN: Topic, "unclean.leader.election.enable", "", Kind::Boolean, &[];
+    KEY_DESERIALIZER: Consumer, "key.deserializer", "consumer.key-deserializer", Kind::Deserializer, &[];
+    VALUE_DESERIALIZER: Consumer, "value.deserializer", "consumer.value-deserializer", Kind::Deserializer, &[];
+    REPLICATION_FACTOR: Topic, "replication.factor", "", Kind::Number(1), &["1", "2", "3"];
+    MIN_ISR: Topic, "min.insync.replicas", "", Kind::Number(1), &["1", "2", "3"];
+    UNCLEAN: Topic, "unclean.leader.election.enable", "", Kind::Boolean, BOTH;
 }
 
 impl Setting {
@@ -89,7 +103,15 @@ impl Setting {
 
     /// Whether Spring's listener container has it, and the consumer does not.
     pub(crate) fn is_of_container(&self) -> bool {
-        [ACK_MODE, LISTENER_TYPE, RETRY_TOPICS].contains(&self)
+        [ACK_MODE, LISTENER_TYPE, ASYNC_ACKS, RETRY_TOPICS].contains(&self)
+    }
+
+    /// Spring Boot's key for it.
+    pub(crate) fn spring_key(&self) -> String {
+        match self.property {
+            "" => format!("spring.kafka.{}.properties.{}", self.side.name(), self.name),
+            property => format!("spring.kafka.{property}"),
+        }
     }
 
     /// The setting that a client knows by this name.
@@ -104,9 +126,7 @@ pub(crate) fn side_of_key(key: &str) -> Option<Side> {
         "request.timeout.ms" | "retry.backoff.ms" => None,
         "key.serializer" | "value.serializer" | "batch.size" | "compression.type"
         | "max.request.size" | "partitioner.class" => Some(Producer),
-        "key.deserializer"
-        | "value.deserializer"
-        | "group.id"
+        "group.id"
         | "auto.commit.interval.ms"
         | "fetch.min.bytes"
         | "fetch.max.wait.ms"
@@ -118,6 +138,18 @@ pub(crate) fn side_of_key(key: &str) -> Option<Side> {
 /// A name as Spring Boot compares it: in lower case, and without dashes and underscores.
 pub(crate) fn uniform(name: &str) -> String {
     name.chars().filter(char::is_ascii_alphanumeric).map(|it| it.to_ascii_lowercase()).collect()
+}
+
+/// The parts of a key. Brackets keep a part together.
+pub(crate) fn elements(key: &str) -> impl Iterator<Item = &str> {
+    let parts = key.split(['[', ']']).enumerate();
+    let parts = parts.flat_map(|(index, part)| part.split(move |it| it == '.' && index % 2 == 0));
+    parts.filter(|part| !part.is_empty())
+}
+
+/// A key with each of its parts in that spelling. Source: `ConfigurationPropertyName`.
+pub(crate) fn relaxed(key: &str) -> String {
+    Vec::from_iter(elements(key).map(uniform)).join(".")
 }
 
 /// A number with one of these units.
@@ -178,6 +210,10 @@ impl Kind {
             ),
             Kind::OffsetReset if text.starts_with("by_duration:") => Some("by_duration".to_owned()),
             Kind::OffsetReset => word(&["latest", "earliest", "none"]),
+            Kind::Deserializer => {
+                let has_name = |name: &&&str| text.contains(&name.to_ascii_lowercase());
+                Some(TOLERANT_DESERIALIZERS.iter().find(has_name).unwrap_or(&SET).to_string())
+            }
             Kind::Name => Some(SET.to_owned()),
         }
     }
@@ -189,7 +225,9 @@ impl Kind {
             Kind::Words(all) => words::one_of(lang, all.join(", ")),
             Kind::OffsetReset => words::one_of(lang, "latest, earliest, none"),
             Kind::Number(least) | Kind::Time(least) => words::a_number(lang, least),
-            Kind::Size | Kind::Assignors | Kind::Name => words::a_number(lang, 0),
+            Kind::Size | Kind::Assignors | Kind::Deserializer | Kind::Name => {
+                words::a_number(lang, 0)
+            }
         }
     }
 }

@@ -6,30 +6,45 @@ use highwater_messages::{Lang, my_app as words};
 use highwater_protocol::produce::Acks;
 use highwater_trials::comparison::FailureScenario;
 
-use crate::application::{Application, SPRING_ATTEMPTS};
+use super::doubts;
+use crate::application::{Application, OFFSETS_DISK_DIES, PARTITION_IS_ADDED, SPRING_ATTEMPTS};
 use crate::choices::{FAILED_RECORD, PROCESSING, SEND_ERROR};
+use crate::doubts::Cause;
 use crate::outcomes::{Outcome, Verdict, depends_on_transactions};
 use crate::settings::*;
-use crate::variants::Variants;
+use crate::variants::{Variant, Variants};
 
 /// The verdict with its failure, and the sentences below it. `causes` are the settings whose change would prevent it there.
 pub(crate) fn row(
     variants: &Variants,
+    shown: &Variant,
     outcome: Outcome,
     failures: &[&FailureScenario],
     causes: &[&'static Setting],
     lang: Lang,
 ) -> (String, Vec<String>) {
-    let application = &variants.all[0].application;
+    let application = &shown.application;
     match (variants.verdicts[outcome as usize], failures) {
         (Verdict::NoClient, _) if outcome.side() == Side::Producer => {
             (words::no_producer(lang), Vec::new())
         }
         (Verdict::NoClient, _) => (words::no_consumer(lang), Vec::new()),
-        (Verdict::No, _) => (words::no(lang), why_not(application, outcome, lang)),
+        (Verdict::No, _) => {
+            let mut details = why_not(application, outcome, lang);
+            details.extend(blocks_partition(application, outcome, lang));
+            (words::no(lang), details)
+        }
         (Verdict::Yes, [first, others @ ..]) => {
             let mut details = cause_sentences(&application.settings, causes, outcome, lang);
             details.extend(in_code(application, outcome, first.id.name, causes.is_empty(), lang));
+            let has = |name| failures.iter().any(|it| it.id.name == name);
+            let is_cited = causes.contains(&OFFSET_RESET);
+            details.extend(has(PARTITION_IS_ADDED).then(|| match is_cited {
+                true => words::skips_earlier(lang),
+                false => words::begins_at_end(lang, application.settings.cite(OFFSET_RESET, lang)),
+            }));
+            details.extend(has(OFFSETS_DISK_DIES).then(|| words::single_offsets_copy(lang)));
+            details.extend(blocks_partition(application, outcome, lang));
             let summary = match others.len() {
                 0 => words::yes(lang, condition(first, lang)),
                 1 => words::yes_and_one(lang, condition(first, lang)),
@@ -54,6 +69,8 @@ fn condition(failure: &FailureScenario, lang: Lang) -> String {
         "consumer-is-deployed" => words::if_deployed,
         "poll-is-late" => words::if_poll_is_late,
         "record-keeps-failing" => words::if_record_fails,
+        PARTITION_IS_ADDED => words::if_partition_is_added,
+        OFFSETS_DISK_DIES => words::if_offsets_disk_dies,
         _ => words::if_nothing_fails,
     };
     clause(lang)
@@ -96,19 +113,29 @@ fn in_code(
     };
     match outcome {
         Outcome::Lost if settings.acks() == Acks::None => vec![words::without_ack(lang)],
+        Outcome::Lost if let Some(count) = application.short_isr() => {
+            vec![words::short_isr(lang, count, settings.text(REPLICATION_FACTOR))]
+        }
         Outcome::NotWritten => {
-            let timeout = words::write_expires(
-                lang,
-                short_duration(lang, settings.number(DELIVERY_TIMEOUT)),
-                settings.cite(DELIVERY_TIMEOUT, lang),
-            );
+            let (retries, delivery) = (settings.number(RETRIES), settings.number(DELIVERY_TIMEOUT));
+            // A refused write is retried after a backoff, which grows to one second.
+            let timeout =
+                if retries.saturating_mul(settings.number(RETRY_BACKOFF).max(1_000)) < delivery {
+                    words::few_retries(lang, settings.cite(RETRIES, lang))
+                } else {
+                    words::write_expires(
+                        lang,
+                        short_duration(lang, delivery),
+                        settings.cite(DELIVERY_TIMEOUT, lang),
+                    )
+                };
             let notice = if application.switch(SEND_ERROR) == "ignore" {
                 words::error_is_ignored
             } else {
                 words::error_is_reported
             };
-            let expiry =
-                (failure == "producer-crashes" && settings.acks() != Acks::None).then_some(timeout);
+            let is_cited = failure != "producer-crashes" && !has_no_cause;
+            let expiry = (!is_cited && settings.acks() != Acks::None).then_some(timeout);
             [words::buffer_is_lost(lang)].into_iter().chain(expiry).chain([notice(lang)]).collect()
         }
         Outcome::WrittenTwice if application.switch(SEND_ERROR) == "resend" => {
@@ -116,10 +143,15 @@ fn in_code(
         }
         Outcome::NeverProcessed => {
             let mut all = Vec::new();
-            all.extend(
-                (application.switch(PROCESSING) != "inline")
-                    .then(|| words::commits_too_early(lang)),
-            );
+            all.extend((application.processing() != "inline").then(|| {
+                let has_workers = application.switch(PROCESSING) == "workers"
+                    && settings.text(ACK_MODE).starts_with("manual");
+                if has_workers {
+                    words::acks_out_of_order(lang)
+                } else {
+                    words::commits_too_early(lang)
+                }
+            }));
             all.extend(match application.switch(FAILED_RECORD) {
                 "skip" if settings.has_container => {
                     Some(words::spring_skips(lang, SPRING_ATTEMPTS))
@@ -131,7 +163,6 @@ fn in_code(
             if application.has_batch_listener() && application.switch(FAILED_RECORD) == "skip" {
                 all.push(words::batch_is_skipped(lang, settings.cite(LISTENER_TYPE, lang)));
             }
-            all.extend(begins_at_end(settings, lang));
             all
         }
         Outcome::ProcessedTwice if has_no_cause => vec![words::at_least_once(lang, commit())],
@@ -139,10 +170,13 @@ fn in_code(
     }
 }
 
-/// The failures begin after the group's first commit, so they don't show this.
-fn begins_at_end(settings: &Configuration, lang: Lang) -> Option<String> {
-    let skips_start = !["earliest", "none"].contains(&settings.text(OFFSET_RESET));
-    skips_start.then(|| words::begins_at_end(lang, settings.cite(OFFSET_RESET, lang)))
+/// An error of the deserializer happens within `poll()`, where no error handler can pass the record.
+fn blocks_partition(application: &Application, outcome: Outcome, lang: Lang) -> Option<String> {
+    let settings = &application.settings;
+    let setting = settings.strict_deserializer().filter(|_| outcome == Outcome::NeverProcessed)?;
+    let sentence =
+        if settings.has_container { words::wrap_deserializer } else { words::catch_deserializer };
+    Some(sentence(lang, settings.cite(setting, lang)))
 }
 
 fn why_not(application: &Application, outcome: Outcome, lang: Lang) -> Vec<String> {
@@ -163,10 +197,10 @@ fn why_not(application: &Application, outcome: Outcome, lang: Lang) -> Vec<Strin
             } else {
                 words::keeps_dead_letters(lang)
             };
-            [words::commits_after(lang), failed]
-                .into_iter()
-                .chain(begins_at_end(settings, lang))
-                .collect()
+            let has_limit = settings.text(OFFSET_RESET) == "by_duration";
+            let limit =
+                has_limit.then(|| words::skips_older(lang, settings.cite(OFFSET_RESET, lang)));
+            [words::commits_after(lang), failed].into_iter().chain(limit).collect()
         }
         Outcome::ProcessedTwice => vec![words::ignores_repeats(lang)],
         Outcome::NotWritten => Vec::new(),
@@ -174,19 +208,44 @@ fn why_not(application: &Application, outcome: Outcome, lang: Lang) -> Vec<Strin
 }
 
 fn why_not_known(variants: &Variants, outcome: Outcome, lang: Lang) -> Vec<String> {
-    let Some(variant) =
-        variants.all.iter().find(|it| it.verdicts[outcome as usize] == Verdict::NotKnown)
-    else {
-        return vec![words::answer_question(lang)];
-    };
+    let mut all = Vec::new();
+    if variants.all.iter().any(|it| it.verdicts[outcome as usize] != Verdict::NotKnown) {
+        all.push(words::answer_question(lang));
+        all.extend(
+            variants
+                .with_verdict(outcome, Verdict::Yes)
+                .and_then(|it| doubts::yes_with(variants, it, lang)),
+        );
+    }
+    all.extend(
+        variants
+            .with_verdict(outcome, Verdict::NotKnown)
+            .into_iter()
+            .flat_map(|it| why_open(it, outcome, lang)),
+    );
+    if all.is_empty() { vec![words::answer_question(lang)] } else { all }
+}
+
+fn why_open(variant: &Variant, outcome: Outcome, lang: Lang) -> Vec<String> {
     let settings = &variant.application.settings;
-    let is_possible = variant.runs.showing(outcome).next().is_some();
     if depends_on_transactions(&variant.application, outcome) {
         vec![words::has_transactions(lang, settings.cite(TRANSACTIONAL_ID, lang))]
-    } else if let Some(other) =
-        settings.others.iter().find(|it| it.leaves_open(outcome, is_possible))
-    {
-        vec![words::could_change(lang, &other.key, other.place.text(lang))]
+    } else if variant.doubts(outcome).next().is_some() {
+        let mut all = doubts::of_row(variant, outcome, lang);
+        let first = variant.runs.showing(outcome).next();
+        all.extend(match (variant.simulated[outcome as usize], first) {
+            _ if variant.doubts(outcome).any(|it| it.cause == Cause::Framework)
+                && !variant.application.settings.has_own_values(outcome.side()) =>
+            {
+                None
+            }
+            (Verdict::Yes, Some(failure)) => {
+                Some(words::otherwise_yes(lang, condition(failure, lang)))
+            }
+            (Verdict::No, _) => Some(words::otherwise_no(lang)),
+            _ => None,
+        });
+        all
     } else if let Some(failure) = variant.runs.undecided() {
         vec![words::undecided_run(lang, failure.title(lang))]
     } else if outcome == Outcome::ProcessedTwice {

@@ -150,6 +150,9 @@ pub(super) struct SharedArgs {
     /// No broker is a controller, or the cluster uses ZooKeeper
     #[arg(long, conflicts_with = "controllers", help_heading = CLUSTER)]
     pub(super) separate_controllers: bool,
+    /// The description has all topics, although it lacks __consumer_offsets
+    #[arg(long, help_heading = CLUSTER)]
+    pub(super) all_topics: bool,
     /// The time with which a snapshot is compared, such as 2027-01-05T09:30:00Z; by default the clock's
     #[arg(long, value_name = "TIME", help_heading = CLUSTER)]
     pub(super) now: Option<String>,

@@ -1,12 +1,12 @@
 //! `highwater before` for the inputs that are explained, not checked.
 
-use std::collections::BTreeMap;
-
+use highwater_application::Answer;
 use highwater_cluster_check::files::Explanation;
 use highwater_cluster_check::{Harm, markdown};
 use highwater_messages::files as text;
 
 use super::args::SharedArgs;
+use super::json::Inputs;
 use crate::outcome::CommandResult;
 use crate::report::pretty;
 use crate::save;
@@ -15,13 +15,14 @@ use crate::save;
 pub(super) fn answer(
     args: &SharedArgs,
     needs_topics: bool,
+    answer: &Answer,
     explanation: &Explanation,
 ) -> Result<CommandResult, CommandResult> {
     let lang = args.lang.get();
     let text = if args.quiet {
         String::new()
     } else if args.json {
-        pretty(&BTreeMap::from([("explanation", explanation)]))
+        pretty(&Inputs::of(answer))
     } else if args.markdown {
         markdown::write(None, Some(explanation), lang)
     } else if args.out.is_none() && scenarios(explanation).next().is_some() {

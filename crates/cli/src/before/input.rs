@@ -32,7 +32,7 @@ impl Source for OpenFile {
 }
 
 /// Opens files, and stdin for `-`. The limit applies to all of them together.
-pub(super) fn open_all<'a>(
+pub(crate) fn open_all<'a>(
     names: impl Iterator<Item = &'a String>,
 ) -> Result<Vec<Box<dyn Source>>, CommandResult> {
     let (mut sources, mut bytes) = (Vec::new(), 0);

@@ -1,5 +1,6 @@
 //! What was found out, for programs.
 
+use highwater_application::{Answer, FileAccount, Finding};
 use highwater_assessment::danger::Fault;
 use highwater_cluster_check::cluster::{Analysis, Report};
 use highwater_cluster_check::files::Explanation;
@@ -27,8 +28,24 @@ struct Output<'a> {
     report: &'a Report,
     advice: Vec<Recommendation>,
     partitions: Partitions<'a>,
+    #[serde(flatten)]
+    inputs: Inputs<'a>,
+}
+
+/// What the inputs say apart from the topics.
+#[derive(Serialize)]
+pub(super) struct Inputs<'a> {
     #[serde(skip_serializing_if = "Option::is_none")]
     explanation: Option<&'a Explanation>,
+    files: &'a [FileAccount],
+    ranking: &'a [Finding],
+}
+
+impl Inputs<'_> {
+    pub(super) fn of(answer: &Answer) -> Inputs<'_> {
+        let explanation = answer.cluster.as_ref().and_then(|it| it.explanation.as_ref());
+        Inputs { explanation, files: &answer.files, ranking: &answer.findings }
+    }
 }
 
 /// Serialized one at a time, since there can be hundreds of thousands.
@@ -143,7 +160,7 @@ impl Serialize for Partitions<'_> {
 pub(super) fn write(
     analysis: &Analysis,
     report: &Report,
-    explanation: Option<&Explanation>,
+    answer: &Answer,
     has_change: bool,
     lang: Lang,
 ) -> String {
@@ -164,7 +181,7 @@ pub(super) fn write(
         generation: analysis.generation().name(),
         report,
         advice: advice.collect(),
-        explanation,
+        inputs: Inputs::of(answer),
         partitions: Partitions { analysis, has_change, lang },
     };
     if report.input.partitions <= MAX_INDENTED {

@@ -1,10 +1,6 @@
 //! Recognizes a file that is meant for another command.
 
-use highwater_cluster_input::Wanted;
-use highwater_cluster_input::described::Limit;
-use highwater_cluster_input::paste::blocks;
-use highwater_cluster_input::paste::blocks::{Block, Input};
-use highwater_input::is_log;
+use highwater_application::Kind;
 use highwater_scenario::block::line_of;
 
 use super::shell_word;
@@ -16,6 +12,9 @@ const SAMPLE_BYTES: usize = 64 << 10;
 pub(super) enum OtherFile {
     /// Anything that `before` reads.
     Cluster,
+    /// Anything that `app` reads.
+    Application,
+    /// Properties that only say how to connect.
     ClientProperties,
     Markdown,
 }
@@ -30,8 +29,8 @@ impl OtherFile {
             Some(OtherFile::Markdown)
         } else if has_scenario_line(&text) {
             None
-        } else if describes_cluster(&text) {
-            Some(OtherFile::Cluster)
+        } else if let Some(command) = Kind::of(path, &text).command().filter(|it| *it != "run") {
+            Some(if command == "app" { OtherFile::Application } else { OtherFile::Cluster })
         } else if has_key("security.protocol") || has_key("bootstrap.servers") {
             Some(OtherFile::ClientProperties)
         } else {
@@ -44,6 +43,7 @@ impl OtherFile {
         let path = shell_word(path);
         match self {
             OtherFile::Cluster => format!("highwater before {path}"),
+            OtherFile::Application => format!("highwater app {path}"),
             OtherFile::ClientProperties => {
                 format!("highwater snapshot --bootstrap-server HOST:PORT --command-config {path}")
             }
@@ -56,6 +56,9 @@ impl OtherFile {
         let sentence = match self {
             OtherFile::Cluster => {
                 "this file is about a real cluster, and is not a scenario. To check it, run:"
+            }
+            OtherFile::Application => {
+                "this file is about an application, and is not a scenario. To check it, run:"
             }
             OtherFile::ClientProperties => {
                 "this file has a client's properties, and is not a scenario. To read its cluster, run:"
@@ -71,20 +74,4 @@ impl OtherFile {
 /// Whether a text has one of the statements that begin a scenario.
 pub(super) fn has_scenario_line(text: &str) -> bool {
     line_of(text, "scenario").or(line_of(text, "cluster")).is_some()
-}
-
-/// Whether the readers of `before` know the format, even if the text is damaged or cut off.
-fn describes_cluster(text: &str) -> bool {
-    let has_data = text.lines().any(|line| !line.trim().is_empty() && !line.starts_with('#'));
-    let is_known = |block: &Block<'_>| match block {
-        Block::Skipped { .. } => false,
-        Block::Topics { paste, .. } => match &**paste {
-            Err(error) if error.wanted == Wanted::KnownFormat => false,
-            Err(error) if error.wanted == Wanted::KnownContent => has_data,
-            Err(error) => error.wanted != Wanted::Within(Limit::SkippedLines),
-            Ok(_) => true,
-        },
-        _ => true,
-    };
-    text.lines().any(is_log) || blocks::read(&[Input::new("", text)]).iter().any(is_known)
 }

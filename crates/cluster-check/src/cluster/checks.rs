@@ -280,6 +280,13 @@ impl Analysis {
         copies.copy_time().needed_if(is_set && copies.task != Task::Running)
     }
 
+    /// How bad the worst finding is.
+    #[must_use]
+    pub fn harm(&self) -> Harm {
+        let harms = self.checks().into_iter().map(|(name, status)| self.harm_of(name, status));
+        harms.max().unwrap_or_default()
+    }
+
     pub(crate) fn passes(&self) -> bool {
         self.checks().iter().all(|(_, status)| status.passes())
     }

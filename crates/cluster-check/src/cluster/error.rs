@@ -60,6 +60,12 @@ impl Error {
         }
     }
 
+    /// Whether the inputs together are too large.
+    #[must_use]
+    pub fn is_past_limit(&self) -> bool {
+        matches!(self, Error::Input(Objection::Description(it)) if matches!(it.wanted, Wanted::Within(_)))
+    }
+
     pub(crate) fn locate(&mut self, texts: &[impl AsRef<str>]) -> Option<usize> {
         let Error::Input(Objection::Description(cause)) = self else { return None };
         let locate = |line: &mut usize| {

@@ -44,7 +44,7 @@ use highwater_cluster_input::paste::Paste;
 use highwater_protocol::sorting::SharedSort;
 
 pub use error::Error;
-pub use options::{Options, Progress};
+pub use options::{ANY_TIME, Options, Progress};
 pub use playground::TopicDurability;
 pub use report::*;
 pub use wording::absence_text;

@@ -205,6 +205,7 @@ impl Model {
         }
         model.find_undescribed();
         model.read_inventory(versions);
+        model.doubt_completeness(options);
         model.contradictions.extend(model.against_options(options));
         Ok(model)
     }

@@ -3,6 +3,9 @@
 use highwater_protocol::Generation;
 use serde::{Deserialize, Serialize};
 
+/// A value for [`Options::now`] where the age of a snapshot does not matter.
+pub const ANY_TIME: &str = "2000-01-01T00:00:00Z";
+
 /// The options of [`analyze`](super::analyze). Whatever is unset is read from the text, or else evaluated for each possible value.
 #[derive(Clone, PartialEq, Eq, Debug, Default, Serialize, Deserialize)]
 #[serde(default, rename_all = "camelCase")]
@@ -25,6 +28,11 @@ pub struct Options {
     pub racks: String,
     /// The node ids of the quorum's voters. An empty list means that no broker is one.
     pub controllers: Option<Vec<u32>>,
+    /// The description has all topics of the cluster, although it lacks `__consumer_offsets`.
+    pub has_all_topics: bool,
+    /// The names of the damaged inputs that were left out.
+    #[serde(skip)]
+    pub unread: Vec<String>,
     /// Brokers that are shut down before everything else is evaluated.
     pub down: Vec<u32>,
     /// The broker whose restart the headline is about.

@@ -29,6 +29,8 @@ pub struct TopicDurability {
     pub name: String,
     /// That of the partition with the fewest replicas.
     pub rf: u8,
+    /// The size of the smallest ISR of a partition that has a leader.
+    pub in_sync: u8,
     pub min_isr: u8,
     pub is_min_isr_known: bool,
     pub unclean: bool,
@@ -41,9 +43,12 @@ impl Analysis {
         let topics = self.topics_by_name().into_iter().map(|index| &self.model.topics[index]);
         Vec::from_iter(topics.map(|topic| {
             let counts = topic.partitions.iter().map(|it| it.replicas.len() - it.removing.len());
+            let rf = counts.min().map_or(1, |count| count.min(MAX_BROKERS));
+            let online = topic.partitions.iter().filter(|it| it.leader.is_some());
             TopicDurability {
                 name: topic.name.clone(),
-                rf: counts.min().map_or(1, |count| count.min(MAX_BROKERS) as u8),
+                rf: rf as u8,
+                in_sync: online.map(|it| it.isr.len().max(1)).fold(rf, usize::min) as u8,
                 min_isr: topic.settings.min_isr[0],
                 is_min_isr_known: topic.settings.min_isr.len() == 1,
                 unclean: topic.settings.unclean[0],

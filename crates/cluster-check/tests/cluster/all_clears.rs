@@ -174,6 +174,7 @@ fn an_all_clear_of_before_holds() {
     // `before` assumes that the quorum stays available.
     check(&[1], &faults, "No single failure now loses", |run| {
         let mut options = Options::default();
+        options.has_all_topics = true;
         options.generation = Some(run.last().generation());
         options.controllers = Some(Vec::new());
         let text = describe(run.last());

@@ -59,7 +59,7 @@ fn healthy_snapshot() -> Value {
 }
 
 /// Most tests are not about the quorum, so an input that says nothing about one gets separate controllers.
-/// `"controllers": null` leaves the voters unknown.
+/// `"controllers": null` leaves the voters unknown. The description has all topics, unless the options deny that.
 fn options_for(texts: &[&str], mut options: Value) -> Options {
     let signs = [
         "oters",
@@ -74,6 +74,7 @@ fn options_for(texts: &[&str], mut options: Value) -> Options {
     if !texts.iter().any(|text| signs.iter().any(|sign| text.contains(sign))) {
         options.as_object_mut().unwrap().entry("controllers").or_insert(json!([]));
     }
+    options.as_object_mut().unwrap().entry("hasAllTopics").or_insert(json!(true));
     serde_json::from_value(options).unwrap()
 }
 

@@ -184,6 +184,7 @@ fn static_voters_are_read_wherever_they_are_set() {
         assert_safe(1, &format!("{line}\nCurrentVoters: [1,2,3]"));
     }
     let mut options = Options::default();
+    options.has_all_topics = true;
     options.restart = Some(1);
     for (id, voters, expected) in [
         (2, "1@a", "only voter"),

@@ -23,7 +23,7 @@ fn routine() -> String {
 }
 
 fn headline(inputs: &[Input<'_>]) -> String {
-    let options = serde_json::from_value(json!({"restart": 1})).unwrap();
+    let options = serde_json::from_value(json!({"hasAllTopics": true, "restart": 1})).unwrap();
     match check(inputs, &options, Lang::En, &mut |_| {}) {
         Ok(Checked::Topics { analysis, .. }) => analysis.unwrap().report(Lang::En).headline,
         Ok(Checked::Files(_)) => panic!("no topics"),

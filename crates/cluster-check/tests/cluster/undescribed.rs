@@ -92,3 +92,21 @@ fn the_disks_with_the_only_log_must_be_kept() {
     assert_answer(&with_log("audit-0", &[1]), replacement(2), Some(false), "!Keep the disks");
     assert_answer(&with_log("audit-0", &[1, 2]), replacement(1), Some(false), "!Keep the disks");
 }
+
+#[test]
+fn a_description_without_the_offsets_topic_may_be_filtered() {
+    let (orders, offsets) =
+        (topic("orders", 2, &["1,2,3/1,2,3"]), topic("__consumer_offsets", 2, &["1,2,3/1,2,3"]));
+    for (text, options, passes) in [
+        (&orders, json!({"hasAllTopics": false}), false),
+        (&orders, json!({"hasAllTopics": false, "restart": 1}), false),
+        (&orders, json!({"hasAllTopics": true, "restart": 1}), true),
+        (&orders, json!({"hasAllTopics": false, "setMinIsr": 2}), true),
+        (&(orders.clone() + &offsets), json!({"hasAllTopics": false, "restart": 1}), true),
+    ] {
+        let report =
+            super::analysis(text, options.clone()).unwrap().report(highwater_messages::Lang::En);
+        assert_eq!(report.passes, passes, "{options}: {}", report.headline);
+        assert!(passes || report.next.unwrap().text.contains("--all-topics"));
+    }
+}

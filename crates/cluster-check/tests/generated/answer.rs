@@ -35,7 +35,9 @@ impl Request {
 
     pub(super) fn ask_with_inventory(&self) -> (Answer, Inventory) {
         let inputs = Vec::from_iter(self.files.iter().map(|(name, text)| Input::new(name, text)));
-        let options: Options = serde_json::from_value(self.options.clone()).expect("options");
+        let mut options: Options = serde_json::from_value(self.options.clone()).expect("options");
+        // A generated cluster has no consumer group, and so no offsets topic.
+        options.has_all_topics = true;
         let refused = |headline| {
             (Answer { is_refused: true, headline, ..Answer::default() }, Inventory::default())
         };

@@ -14,6 +14,10 @@ pub enum Doubt {
     Undescribed(Vec<String>),
     /// The command on this line prints only some topics or lines.
     Selection(Quote),
+    /// The description lacks `__consumer_offsets`, which nearly every cluster has.
+    MayBeFiltered,
+    /// The input with this name is damaged, and was left out.
+    Unread(String),
     /// The snapshot was taken this many seconds ago, or its time can't be read.
     OldSnapshot(Option<u64>),
     /// The leaders of this many partitions lack the listener that was used.
@@ -84,7 +88,8 @@ impl Doubt {
     /// Whether partitions may be missing.
     #[must_use]
     pub fn is_gap(&self) -> bool {
-        self.is_hidden_by_acls() || matches!(self, Doubt::Undescribed(_) | Doubt::Selection(_))
+        self.is_hidden_by_acls()
+            || matches!(self, Doubt::Undescribed(_) | Doubt::Selection(_) | Doubt::MayBeFiltered)
     }
 
     /// Whether ACLs may hide partitions.

@@ -50,6 +50,19 @@ impl FailureScenario {
         FailureScenario::in_zone(failure, cluster, None)
     }
 
+    /// An everyday failure that is written for one cluster.
+    #[must_use]
+    pub fn everyday(name: &'static str, scenario: Rc<Scenario>) -> FailureScenario {
+        FailureScenario {
+            id: name.into(),
+            class: FailureClass::Everyday,
+            title: scenario.title().clone(),
+            text: scenario.to_string().into(),
+            scenario,
+            known_settings: RefCell::default(),
+        }
+    }
+
     /// The rows of the table for a failure: one for each zone of a cluster that has zones, if a zone fails in it.
     pub(super) fn rows(failure: Failure, cluster: Option<&Scenario>) -> Vec<FailureScenario> {
         let zoned = cluster.filter(|_| failure == Failure::ZONE_LOST);

@@ -1,8 +1,6 @@
 //! The answer for an application, between the controls that it depends on.
 
-use std::rc::Rc;
-
-use highwater_application::Choice;
+use highwater_application::{Choice, Refusal};
 use highwater_messages::{Lang, my_app as words};
 use web_sys::{HtmlInputElement, HtmlSelectElement};
 use yew::prelude::*;
@@ -17,7 +15,7 @@ const REPLICAS_MAX: u8 = 5;
 #[derive(Properties, PartialEq)]
 pub(super) struct ApplicationProps {
     pub(super) lang: Lang,
-    pub(super) answer: Rc<ApplicationAnswer>,
+    pub(super) answer: Result<ApplicationAnswer, Refusal>,
     /// The controls, which can be ahead of the answer.
     pub(super) options: ApplicationOptions,
     pub(super) send: Callback<Message>,
@@ -25,7 +23,19 @@ pub(super) struct ApplicationProps {
 
 #[component]
 pub(super) fn Application(props: &ApplicationProps) -> Html {
-    let ApplicationProps { lang, ref answer, .. } = *props;
+    let lang = props.lang;
+    let answer = match &props.answer {
+        Ok(answer) => answer,
+        Err(Refusal { message, choices }) => {
+            return html! {
+                <section class="application" data-testid="application">
+                    <p class="error" role="alert">{ message }</p>
+                    <div class="switches">{ for choices.iter().map(|choice| props.select(choice)) }</div>
+                </section>
+            };
+        }
+    };
+    let (verdict, conditions) = answer.sentences.split_at(1);
     let mark = Mark::Risk(answer.risk);
     html! {
         <section class="application" data-testid="application">
@@ -35,7 +45,7 @@ pub(super) fn Application(props: &ApplicationProps) -> Html {
                     { props.slider("app-min-isr", "min.insync.replicas".to_owned(), values, 1) }
                 </div>
             }
-            <h2 class={classes!("headline", mark.class())} aria-live="polite">{ mark.symbol() }{ &answer.headline }</h2>
+            <h2 class={classes!("headline", mark.class())} aria-live="polite">{ mark.symbol() }{ verdict.concat() }<span>{ " " }{ conditions.join(" ") }</span></h2>
             <div class="open">{ for answer.questions.iter().map(|choice| props.select(choice)) }</div>
             // `highwater_assessment::html` has escaped every text.
             <div class="rows">{ Html::from_html_unchecked(answer.html.clone().into()) }</div>

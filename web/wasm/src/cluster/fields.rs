@@ -3,12 +3,11 @@
 use highwater_cluster_check::cluster::Options;
 use highwater_input::MAX_BYTES;
 use highwater_messages::{Lang, cluster as text, copies};
-use serde::{Deserialize, Serialize};
 
 use super::messages::{ApplicationOptions, Attachment, Check, InputError};
 
 /// The planned change.
-#[derive(Clone, Copy, PartialEq, Default, Serialize, Deserialize)]
+#[derive(Clone, Copy, PartialEq, Default)]
 pub(super) enum Change {
     #[default]
     None,
@@ -19,7 +18,7 @@ pub(super) enum Change {
 }
 
 /// The form's values as they were typed. An empty one is not specified.
-#[derive(Clone, PartialEq, Default, Serialize, Deserialize)]
+#[derive(Clone, PartialEq, Default)]
 pub(super) struct Fields {
     pub(super) text: String,
     pub(super) attachments: Vec<Attachment>,
@@ -39,10 +38,10 @@ pub(super) struct Fields {
     pub(super) inherited_unclean: String,
     pub(super) controllers: String,
     pub(super) separate_controllers: bool,
+    pub(super) has_all_topics: bool,
     /// The time with which a snapshot is compared, in place of the clock's.
     pub(super) now: String,
     pub(super) excluded_faults: Vec<String>,
-    #[serde(default)]
     pub(super) application: ApplicationOptions,
 }
 
@@ -60,6 +59,7 @@ impl Fields {
             plan: plan.to_owned(),
             minimum: "3".to_owned(),
             node: "101".to_owned(),
+            has_all_topics: true,
             change,
             ..Fields::default()
         }
@@ -130,9 +130,13 @@ impl Fields {
         options.controllers = self.voters(lang)?;
         let clock = || js_sys::Date::new_0().to_iso_string().into();
         options.now = Some(specified(&self.now).map_or_else(clock, str::to_owned));
+        options.has_all_topics = self.has_all_topics;
         options.down = down.to_vec();
         let (text, attachments) = (self.text.clone(), self.attachments.clone());
-        Ok(Check { lang, text, attachments, options, application: self.application.clone() })
+        let address = crate::prefs::href();
+        let page = address.split(['?', '#']).next().unwrap_or_default();
+        let site = page[..page.rfind('/').map_or(0, |at| at + 1)].to_owned();
+        Ok(Check { lang, text, attachments, options, application: self.application.clone(), site })
     }
 
     fn node(&self, lang: Lang) -> Result<u32, InputError> {

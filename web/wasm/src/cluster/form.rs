@@ -30,6 +30,8 @@ pub(super) struct FormProps {
     pub(super) is_for_application: bool,
     /// A check is not known for lack of a rate or of the free space.
     pub(super) needs_rates: bool,
+    /// The description may have only some of the topics.
+    pub(super) may_lack_topics: bool,
     pub(super) can_undo_example: bool,
     pub(super) send: Callback<Message>,
 }
@@ -73,6 +75,12 @@ pub(super) fn Form(props: &FormProps) -> Html {
                 { props.area("description", label, &fields.text, |fields, value| fields.text = value) }
             </div>
             { props.attachments() }
+            if props.may_lack_topics || fields.has_all_topics {
+                <label class="choice">
+                    <input id="all-topics" type="checkbox" checked={fields.has_all_topics} onchange={props.edit(|fields, _| fields.has_all_topics = !fields.has_all_topics)} />
+                    { checks::all_topics(lang) }
+                </label>
+            }
             <div class="row">
                 <button class="primary">{ text::check(lang) }</button>
                 if props.can_undo_example {
@@ -87,12 +95,12 @@ pub(super) fn Form(props: &FormProps) -> Html {
             if !props.is_for_application {
                 { props.other_examples() }
             }
-            if props.is_for_application {
-                { props.version() }
-            } else if props.has_options {
+            if props.has_options {
                 { props.change() }
                 { props.cluster() }
                 { props.more_options() }
+            } else if props.is_for_application || !fields.kafka.is_empty() {
+                { props.version() }
             }
         </form>
     }

@@ -1,5 +1,6 @@
 //! The marks of brokers, racks and checks.
 
+use highwater_cluster_check::Harm;
 use highwater_cluster_check::cluster::{CheckStatus, Risk};
 use highwater_messages::{Lang, cluster as text};
 use yew::prelude::*;
@@ -17,6 +18,17 @@ pub(super) enum Mark {
 }
 
 impl Mark {
+    pub(super) fn of_harm(harm: Harm) -> Mark {
+        match harm {
+            Harm::None => Mark::Risk(Risk::Safe),
+            Harm::Routine => Mark::NotChecked,
+            Harm::NotKnown => Mark::Risk(Risk::Unknown),
+            Harm::UnknownError | Harm::Degraded | Harm::LossAfterTwoFaults => Mark::Warning,
+            Harm::OutageAfterFault | Harm::Outage => Mark::Risk(Risk::StopsWrites),
+            Harm::LossAfterFault | Harm::Loss => Mark::Risk(Risk::LosesData),
+        }
+    }
+
     pub(super) fn class(self) -> &'static str {
         match self {
             Mark::Risk(Risk::Safe) => "safe",

@@ -1,6 +1,6 @@
 //! The messages between before.html and its worker.
 
-use highwater_application::Choice;
+use highwater_application::{Choice, FileAccount, Finding, Refusal};
 use highwater_cluster_check::cluster::{Options, Progress, Report, Risk};
 use highwater_input::normalize;
 use highwater_input::stream::{BLOCK_BYTES, Source, Visit};
@@ -48,6 +48,10 @@ impl Source for Attachment {
         }
         Ok(())
     }
+
+    fn saved_text(&self) -> Option<String> {
+        Some(String::from(&self.text))
+    }
 }
 
 impl PartialEq for Attachment {
@@ -70,6 +74,8 @@ pub struct Check {
     pub options: Options,
     /// What applies if the input has an application's configuration.
     pub application: ApplicationOptions,
+    /// The address of the page's folder, for the links in Markdown.
+    pub site: String,
 }
 
 /// The controls of the answer for an application.
@@ -84,8 +90,8 @@ pub struct ApplicationOptions {
 /// The answer for an application.
 #[derive(Clone, PartialEq, Serialize, Deserialize)]
 pub struct ApplicationAnswer {
-    /// Whether it can lose a record.
-    pub headline: String,
+    /// Whether it can lose a record, and then what that depends on.
+    pub sentences: Vec<String>,
     /// The worst thing that can happen.
     pub risk: Risk,
     /// The rows, the change and the settings, as HTML.
@@ -117,9 +123,9 @@ pub enum Response {
     /// The check goes on.
     Progress(Progress),
     /// The check has ended.
-    Checked(Box<Result<Answer, InputError>>),
+    Checked(Box<Answer>),
     /// The latest answer, with a longer list.
-    Expanded(Documents),
+    Expanded(Box<Documents>),
 }
 
 /// The result of a check.
@@ -141,7 +147,15 @@ pub struct Documents {
     /// The address of a scenario that shows the headline's finding.
     pub run: Option<String>,
     /// The answer for an application's configuration.
-    pub application: Option<ApplicationAnswer>,
+    pub application: Option<Result<ApplicationAnswer, Refusal>>,
+    /// Whether an input is about a cluster.
+    pub has_cluster: bool,
+    /// The error of the cluster's part.
+    pub error: Option<InputError>,
+    /// The main result of each part, the worst first.
+    pub findings: Vec<Finding>,
+    /// What became of each input.
+    pub files: Vec<FileAccount>,
     /// The verdict, the checks and the worst findings, for a ticket or a chat.
     pub markdown: String,
 }

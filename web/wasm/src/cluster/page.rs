@@ -7,8 +7,8 @@ use std::rc::Rc;
 
 use gloo::file::ObjectUrl;
 use gloo::timers::callback::Timeout;
-use highwater_application::{Input, SWITCHES, kind_of};
-use highwater_cluster_check::cluster::{CheckName, CheckStatus, Progress, Report};
+use highwater_application::{ANSWER_MARK, SWITCHES};
+use highwater_cluster_check::cluster::{CheckName, CheckStatus, Progress, Report, Unknown};
 use highwater_cluster_check::medium::Button;
 use highwater_messages::playground::Text;
 use highwater_messages::{Lang, cluster as text};
@@ -19,7 +19,7 @@ use yew::prelude::*;
 use super::fields::{Change, Fields};
 use super::form::Form;
 use super::guide::Guide;
-use super::messages::{ApplicationAnswer, Documents, InputError, Request, Response};
+use super::messages::{Documents, InputError, Request, Response};
 use super::{attachments, buttons};
 use crate::components::SiteHeader;
 use crate::worker::Worker;
@@ -88,16 +88,9 @@ pub(super) struct Page {
     status: Status,
     worker: Option<Worker<Request>>,
     report: Option<Rc<Report>>,
-    /// The HTML of the report's sections.
-    sections: Option<AttrValue>,
-    /// The HTML of the explanation.
-    explanation: Option<AttrValue>,
-    application: Option<Rc<ApplicationAnswer>>,
+    documents: Documents,
     /// Whether the address asks for an application's answer.
     asks_about_application: bool,
-    /// The address of a scenario that shows the headline's finding.
-    run: Option<AttrValue>,
-    markdown: AttrValue,
     download: Option<ObjectUrl>,
     moves_to_result: bool,
     is_pasting: bool,
@@ -120,19 +113,15 @@ impl Component for Page {
         let typed = Fields { text: text.clone(), change, ..Fields::default() };
         let mut page = Page {
             lang,
-            fields: Rc::new(prefs::form().filter(|_| typed.is_empty()).unwrap_or(typed)),
+            fields: Rc::new(typed),
             replaced: None,
             is_example: false,
             down: Vec::new(),
             status: Status::Empty,
             worker: None,
             report: None,
-            sections: None,
-            explanation: None,
-            application: None,
+            documents: Documents::default(),
             asks_about_application: prefs::fragment() == "application",
-            run: None,
-            markdown: AttrValue::default(),
             download: None,
             moves_to_result: false,
             is_pasting: false,
@@ -169,13 +158,13 @@ impl Component for Page {
                 if !self.is_example && !self.fields.is_empty() {
                     self.replaced = Some(self.fields.clone());
                 }
-                self.edit(|fields| *fields = *example);
+                self.replace(*example);
                 self.is_example = true;
                 self.submit();
             }
             Message::UndoExample => {
                 let own = self.replaced.take().unwrap_or_default();
-                self.edit(|fields| *fields = Rc::unwrap_or_clone(own));
+                self.replace(Rc::unwrap_or_clone(own));
             }
             Message::Attach(files) => self.attach(context.link(), files),
             Message::Pasted(rest, file) => {
@@ -186,10 +175,7 @@ impl Component for Page {
                 self.end(Status::Invalid(InputError::new("description", reason)))
             }
             Message::Submit => self.submit(),
-            Message::Check if self.fields.is_empty() => {
-                self.keep_form();
-                self.end(Status::Empty);
-            }
+            Message::Check if self.fields.is_empty() => self.end(Status::Empty),
             Message::Check => self.check(),
             Message::Cancel => self.end(Status::Cancelled),
             Message::SetDown(down) => {
@@ -199,7 +185,8 @@ impl Component for Page {
             }
             Message::Press(button) => self.press(button),
             Message::DownloadAnswer => {
-                self.download = buttons::download(MARKDOWN_FILE, &self.markdown, "text/markdown");
+                let text = format!("{}\n{ANSWER_MARK}\n", self.documents.markdown);
+                self.download = buttons::download(MARKDOWN_FILE, &text, "text/markdown");
             }
             Message::SwitchLanguage => {
                 let other = self.lang.pick(Lang::En, Lang::Ko);
@@ -228,10 +215,18 @@ impl Component for Page {
             Status::Invalid(error) => Some(error.field.clone()),
             _ => None,
         };
-        let has_options = self.report.is_some() || self.explanation.is_none();
-        let is_for_application = self.report.is_none()
-            && self.explanation.is_none()
-            && (self.application.is_some() || self.asks_about_application);
+        let Documents { ref application, ref explanation, has_cluster, .. } = self.documents;
+        let is_for_application =
+            self.asks_about_application || application.is_some() && !has_cluster;
+        // A field stays while it has an error or a question, whatever the inputs are.
+        let has_options = self.report.is_some()
+            || invalid.as_ref().is_some_and(|field| field != "description")
+            || self.fields.change != Change::None
+            || explanation.is_none() && (has_cluster || !is_for_application);
+        let may_lack_topics = self
+            .report
+            .as_ref()
+            .is_some_and(|it| it.unknowns.iter().any(|it| it.unknown == Unknown::Partitions));
         let needs_rates = self.report.iter().flat_map(|report| &report.checks).any(|check| {
             check.status == CheckStatus::NotKnown
                 && matches!(check.name, CheckName::DiskSpace | CheckName::Throttles)
@@ -247,10 +242,10 @@ impl Component for Page {
             <>
                 <SiteHeader {lang} current={Text::NavCluster} on_language={send.reform(|_| Message::SwitchLanguage)} />
                 <main class="cluster" ondragover={|event: DragEvent| event.prevent_default()} ondrop={move |event| _ = ondrop.emit(event)}>
-                    <Form {lang} fields={&self.fields} {invalid} {has_options} {is_for_application} {needs_rates} can_undo_example={self.replaced.is_some()} {send} />
+                    <Form {lang} fields={&self.fields} {invalid} {has_options} {is_for_application} {needs_rates} {may_lack_topics} can_undo_example={self.replaced.is_some()} {send} />
                     <div id="result" onclick={move |event| _ = onclick.emit(event)}>
                         { self.status_line() }
-                        if self.report.is_some() || self.explanation.is_some() || self.application.is_some() {
+                        if self.report.is_some() || explanation.is_some() || application.is_some() || self.documents.files.iter().any(|it| !it.is_of_cluster) {
                             { self.answer() }
                         } else if !self.is_busy() {
                             <Guide {lang} {is_for_application} />
@@ -312,7 +307,7 @@ impl Page {
     fn end(&mut self, status: Status) {
         self.enter(status);
         self.report = None;
-        self.show(Documents::default());
+        self.documents = Documents::default();
         self.down.clear();
     }
 
@@ -329,10 +324,9 @@ impl Page {
                 && self.fields.text.lines().filter(|it| !lines.contains(it)).count() <= 1
                 && !self.fields.is_empty();
             let is_switch = |name: &str| SWITCHES.iter().any(|switch| switch.name == name);
-            Rc::make_mut(&mut self.fields)
-                .application
-                .values
-                .retain(|(name, _)| is_edit && is_switch(name));
+            let fields = Rc::make_mut(&mut self.fields);
+            fields.application.values.retain(|(name, _)| is_edit && is_switch(name));
+            fields.has_all_topics &= is_edit;
         }
         if !is_same_input || old.racks != self.fields.racks {
             self.down.clear();
@@ -367,16 +361,13 @@ impl Page {
         self.check();
     }
 
-    /// Attachments are not kept, and neither is a form that has any, since the rest could pass for the whole input.
-    /// An application's configuration is not kept either, because it has passwords.
-    fn keep_form(&self) {
-        let is_kept = self.fields.attachments.is_empty()
-            && kind_of(Input { name: "", text: &self.fields.text }).is_none();
-        prefs::keep_form(is_kept.then_some(&*self.fields));
+    /// Takes a whole form, with the choices that belong to its input.
+    fn replace(&mut self, fields: Fields) {
+        self.edit(|old| *old = fields.clone());
+        self.fields = Rc::new(fields);
     }
 
     fn check(&mut self) {
-        self.keep_form();
         match self.fields.request(&self.down, self.lang) {
             Ok(check) => {
                 self.enter(Status::Working(None));
@@ -390,16 +381,11 @@ impl Page {
         match response {
             Ok(Response::Ready) => {}
             Ok(Response::Progress(progress)) => self.status = Status::Working(Some(progress)),
-            Ok(Response::Expanded(documents)) => self.show(documents),
-            Ok(Response::Checked(result)) => {
-                self.status = Status::Done;
-                match *result {
-                    Ok(answer) => {
-                        self.report = answer.report.map(Rc::new);
-                        self.show(answer.documents);
-                    }
-                    Err(error) => self.end(Status::Invalid(error)),
-                }
+            Ok(Response::Expanded(documents)) => self.documents = *documents,
+            Ok(Response::Checked(answer)) => {
+                self.status = answer.documents.error.clone().map_or(Status::Done, Status::Invalid);
+                (self.report, self.documents) = (answer.report.map(Rc::new), answer.documents);
+                self.down.retain(|_| self.report.is_some());
             }
             Err(reason) => {
                 self.worker = None;
@@ -408,18 +394,10 @@ impl Page {
         }
     }
 
-    fn show(&mut self, documents: Documents) {
-        self.sections = documents.report.map(AttrValue::from);
-        self.explanation = documents.explanation.map(AttrValue::from);
-        self.application = documents.application.map(Rc::new);
-        self.run = documents.run.map(AttrValue::from);
-        self.markdown = documents.markdown.into();
-    }
-
     fn press(&mut self, button: Button) {
         let plan = |index: usize| self.report.as_ref()?.recommendations.get(index)?.plan.clone();
         match button {
-            Button::Expand(list) if matches!(self.status, Status::Done) => {
+            Button::Expand(list) if matches!(self.status, Status::Done | Status::Invalid(_)) => {
                 self.worker().send(&Request::Expand(list));
             }
             // The worker no longer has the answer that is on the screen.

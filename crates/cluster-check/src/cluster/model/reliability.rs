@@ -1,10 +1,28 @@
 //! Whether the input is complete and current enough for an all-clear.
 
 use highwater_cluster_input::paste::Doubt;
+use highwater_protocol::internal_topics::InternalTopic;
 
-use super::{Coverage, Model};
+use super::{Coverage, Model, Topic};
+use crate::cluster::Options;
 
 impl Model {
+    /// A description that may be filtered gives no yes about brokers. A change concerns only the topics that are described.
+    pub(super) fn doubt_completeness(&mut self, options: &Options) {
+        let has_offsets =
+            self.topics.iter().any(|topic| topic.name == InternalTopic::Offsets.name());
+        let is_about_topics = options.plan.is_some() || options.set_min_isr.is_some();
+        let is_whole = has_offsets || options.has_all_topics || self.release.is_from_snapshot;
+        if !is_whole
+            && !is_about_topics
+            && !self.has_gap()
+            && self.topics.iter().any(Topic::has_state)
+        {
+            self.doubts.insert(Doubt::MayBeFiltered);
+        }
+        self.doubts.extend(options.unread.iter().cloned().map(Doubt::Unread));
+    }
+
     /// Whether topics may have been cut off.
     pub(in crate::cluster) fn has_gap(&self) -> bool {
         self.is_cut_short() || self.doubts.iter().any(Doubt::is_gap)

@@ -3,7 +3,7 @@
 use highwater_cluster_input::paste::Doubt;
 use highwater_cluster_input::paste::blocks::Quote;
 use highwater_cluster_input::snapshot::Absence;
-use highwater_messages::{Lang, before as text, checks, grouped, snapshot};
+use highwater_messages::{Lang, before as text, checks, grouped, my_app, snapshot};
 
 use super::lists::{first_few, ranges};
 use super::units::time;
@@ -38,6 +38,11 @@ impl Analysis {
             Doubt::MissingListener(count) => text::missing_listener(lang, grouped(*count as u64)),
             Doubt::Undescribed(topics) => text::undescribed(lang, first_few(lang, topics, 3)),
             Doubt::Selection(quote) => quoting(quote, text::selection),
+            Doubt::MayBeFiltered => checks::may_be_filtered(lang),
+            Doubt::Unread(name) if name.is_empty() => {
+                checks::unread(lang, my_app::pasted_text(lang))
+            }
+            Doubt::Unread(name) => checks::unread(lang, name),
             Doubt::OldSnapshot(Some(age)) => text::old_snapshot(lang, time((*age).into(), lang)),
             Doubt::OldSnapshot(None) => text::snapshot_from_future(lang),
             Doubt::NotReached(ids) => text::not_reached(lang, first_few(lang, &ranges(ids), 8)),

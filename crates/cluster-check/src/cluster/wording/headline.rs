@@ -71,7 +71,6 @@ impl Analysis {
         if worst.passes() {
             others.extend(self.remarks(checks, lang));
             others.extend(self.unchecked(checks, lang));
-            others.extend(self.other_topics(lang).filter(|_| self.stopped_broker().is_some()));
         }
         let unknowns = match self.asked {
             Asked::State if worst < CheckStatus::Warning => self.unknowns(),

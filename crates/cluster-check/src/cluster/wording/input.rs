@@ -142,13 +142,6 @@ impl Analysis {
         topics.chain(cut).chain(is_hidden.then(|| text::missing_hidden(lang))).collect()
     }
 
-    /// Nearly every cluster has the offsets topic, so an input without it is probably a selection. A snapshot is none.
-    pub(super) fn other_topics(&self, lang: Lang) -> Option<String> {
-        let has_offsets = self.model.topics.iter().any(|topic| topic.name == "__consumer_offsets");
-        (!has_offsets && !self.model.release.is_from_snapshot)
-            .then(|| text::assume_no_other_topics(lang))
-    }
-
     pub(super) fn agreement(&self, lang: Lang) -> Option<String> {
         self.model.assumes_agreement.then(|| text::assume_agreement(lang))
     }
@@ -158,7 +151,6 @@ impl Analysis {
         let mut lines = vec![text::assume_basics(lang, releases.join(", "))];
         lines.extend((!self.is_quorum_observed()).then(|| text::assume_quorum(lang)));
         lines.extend(self.agreement(lang));
-        lines.extend(self.other_topics(lang));
         let changed = self.change.iter().flat_map(|change| &change.instances);
         let layouts = self
             .instances

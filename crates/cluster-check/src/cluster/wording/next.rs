@@ -280,6 +280,8 @@ impl Analysis {
         if let Some(text) = self.wait_for_nodes(lang).filter(|_| model.doubts.iter().any(is_silent))
         {
             (text, None)
+        } else if model.doubts.iter().any(|doubt| matches!(doubt, Doubt::Unread(_))) {
+            (text::next_unread(lang), None)
         } else if model.doubts.iter().any(|doubt| matches!(doubt, Doubt::NotUnderstood { .. })) {
             if model.doubts.iter().any(Doubt::is_logged) {
                 (text::next_logs(lang), Some(self.tools().describe_topics()))
@@ -288,6 +290,9 @@ impl Analysis {
             }
         } else if model.doubts.iter().any(|doubt| matches!(doubt, Doubt::OldSnapshot(_))) {
             (text::next_snapshot_age(lang), Some(self.tools().snapshot()))
+        } else if model.doubts.iter().eq([&Doubt::MayBeFiltered]) && model.contradictions.is_empty()
+        {
+            (text::next_all_topics(lang), Some(self.tools().describe_topics()))
         } else if model.release.is_from_snapshot {
             (text::next_snapshot(lang), None)
         } else {

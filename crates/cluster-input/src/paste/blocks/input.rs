@@ -4,6 +4,7 @@ use std::borrow::Cow;
 use std::io;
 use std::ops::ControlFlow;
 
+use highwater_input::normalize;
 use highwater_input::stream::{self, Source};
 
 use super::error::{FileError, Parsed, Problem};
@@ -32,6 +33,45 @@ impl<'a> Input<'a> {
     #[must_use]
     pub fn streamed(name: &'a str, source: &'a dyn Source) -> Self {
         Input { name, content: Content::Stream(source) }
+    }
+
+    /// The path, or nothing for a paste.
+    #[must_use]
+    pub fn name(&self) -> &'a str {
+        self.name
+    }
+
+    /// The number of bytes.
+    #[must_use]
+    pub fn size(&self) -> usize {
+        match self.content {
+            Content::Text(text) => text.len(),
+            Content::Stream(source) => source.size(),
+        }
+    }
+
+    /// The text with the line endings that it was saved with, if they are known.
+    #[must_use]
+    pub fn saved_text(&self) -> Option<String> {
+        let text = match self.content {
+            Content::Text(text) => text.to_owned(),
+            Content::Stream(source) => source.saved_text()?,
+        };
+        // A carriage return alone ends a line for the readers, and not for a diff.
+        (text.matches('\r').count() == text.matches("\r\n").count()).then_some(text)
+    }
+
+    /// Passes chunks of whole lines to `visit`, until that has enough.
+    ///
+    /// # Errors
+    /// The input can't be decoded.
+    pub fn read(&self, visit: stream::Visit<'_>) -> Result<(), FileError> {
+        let mut has_enough = false;
+        let result = self.for_each_chunk(&mut |chunk| {
+            has_enough = visit(&normalize(chunk)).is_break();
+            if has_enough { Err(Problem::Empty.at(0)) } else { Ok(()) }
+        });
+        if has_enough { Ok(()) } else { result }
     }
 
     /// Names the cause for a file that can't be decoded as a whole. The signatures are those of gzip, ZIP, Zstandard and xz.
@@ -72,7 +112,11 @@ impl<'a> Input<'a> {
         Ok(())
     }
 
-    pub(super) fn text(&self) -> Parsed<Cow<'a, str>> {
+    /// The whole text.
+    ///
+    /// # Errors
+    /// The input can't be read.
+    pub fn text(&self) -> Parsed<Cow<'a, str>> {
         Ok(match self.content {
             Content::Text(text) => text.into(),
             Content::Stream(source) => stream::read_to_string(source)?.into(),

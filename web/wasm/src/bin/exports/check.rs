@@ -1,23 +1,20 @@
 //! The service of before.html's worker: it analyzes the input, and renders the answer.
 
-use highwater_application::Report as ApplicationReport;
+use highwater_application::{ClusterAnswer, ClusterError, FileStatus, Input, Part, Refusal};
 use highwater_assessment::html;
-use highwater_cluster_check::cluster::{Analysis, Options, Progress, Report};
-use highwater_cluster_check::files::{Explanation, Input};
-use highwater_cluster_check::inputs::{self, AnalysisError, Checked};
-use highwater_cluster_check::markdown;
+use highwater_cluster_check::cluster::{Options, Progress, Risk};
 use highwater_cluster_check::medium::{Medium, Page};
-use highwater_messages::{Lang, cluster as text, files, pack};
+use highwater_cluster_check::{Harm, markdown};
+use highwater_messages::{Lang, before, cluster as text, files, my_app, pack};
 use highwater_protocol::node_ids::NodeIds;
+use highwater_scenario::Settings;
 use highwater_web::cluster::messages::{
-    Answer, ApplicationOptions, Check, Documents, InputError, Request, Response,
+    Answer, ApplicationAnswer, ApplicationOptions, Check, Documents, InputError, Request, Response,
 };
-use highwater_web::cluster::{EXAMPLE, playground_href};
+use highwater_web::cluster::{EXAMPLE, link_href, playground_href};
 use js_sys::Function;
 use serde_wasm_bindgen::{from_value, to_value};
 use wasm_bindgen::prelude::{JsValue, wasm_bindgen};
-
-use super::application;
 
 /// Enough copies of the example for the browser to optimize the readers.
 const WARM_UP_COPIES: usize = 500;
@@ -28,9 +25,11 @@ const WARM_UP_COPIES: usize = 500;
 pub struct ClusterService(Option<Latest>);
 
 struct Latest {
-    topics: Option<(Analysis, Report)>,
-    explanation: Option<Explanation>,
-    application: Option<ApplicationReport>,
+    answer: highwater_application::Answer,
+    /// The error of the cluster's part.
+    error: Option<InputError>,
+    /// The address of the page's folder.
+    site: String,
     lang: Lang,
     is_hypothetical: bool,
     expanded: Vec<String>,
@@ -77,21 +76,21 @@ impl ClusterService {
                     lang,
                     text: (0..WARM_UP_COPIES).map(renamed).collect(),
                     attachments: Vec::new(),
+                    site: String::new(),
                     options: Options::default(),
                     application: ApplicationOptions::default(),
                 };
-                check(example, &mut |_| {}).map_err(|error| error.message)?;
+                check(example, &mut |_| {});
                 Response::Ready
             }
             Request::Check(request) => {
                 self.0 = None;
-                let result = check(*request, &mut notify).map(|it| self.0.insert(it).answer());
-                Response::Checked(Box::new(result))
+                Response::Checked(Box::new(self.0.insert(check(*request, &mut notify)).answer()))
             }
             Request::Expand(list) => {
                 let latest = self.0.as_mut().ok_or("no report")?;
                 latest.expanded.push(list);
-                Response::Expanded(latest.documents())
+                Response::Expanded(Box::new(latest.documents()))
             }
         };
         Ok(to_value(&response)?)
@@ -100,92 +99,134 @@ impl ClusterService {
 
 impl Latest {
     fn answer(&self) -> Answer {
-        let report = self.topics.as_ref().map(|(_, report)| report.clone());
-        Answer { report, documents: self.documents() }
+        let topics = self.answer.cluster.as_ref().and_then(|it| it.topics.as_ref());
+        Answer { report: topics.map(|(_, report)| report.clone()), documents: self.documents() }
     }
 
     fn documents(&self) -> Documents {
-        let Latest { lang, is_hypothetical, .. } = *self;
+        let Latest { lang, is_hypothetical, ref answer, .. } = *self;
         let page = Page { expanded: &self.expanded, is_hypothetical, href: playground_href };
-        let report = self.topics.as_ref().map(|(it, report)| it.document(report, &page, lang));
-        let explanation =
-            self.explanation.as_ref().map(|it| it.document(Medium::Page(&page), lang));
-        let [report, explanation] =
-            [report, explanation].map(|it| it.map(|it| html::render(&it, &NodeIds::default())));
-        let run = self.topics.as_ref().and_then(|(analysis, report)| {
-            Some(playground_href(&analysis.scenario(report.main_finding?, lang)?, lang))
+        let topics = answer.cluster.as_ref().and_then(|it| it.topics.as_ref());
+        let explanation = answer.cluster.as_ref().and_then(|it| it.explanation.as_ref());
+        let render = |document| html::render(&document, &NodeIds::default());
+        let application = |report: &highwater_application::Report| ApplicationAnswer {
+            sentences: report.sentences.clone(),
+            risk: match report.harm {
+                Harm::None => Risk::Safe,
+                _ if report.is_open() => Risk::Unknown,
+                _ => Risk::LosesData,
+            },
+            html: render(report.document(Some(&|link| link_href(link, lang)))),
+            sliders: report.sliders,
+            questions: report.questions.clone(),
+            switches: report.switches.clone(),
+        };
+        Documents {
+            report: topics.map(|(analysis, report)| render(analysis.document(report, &page, lang))),
+            explanation: explanation.map(|it| render(it.document(Medium::Page(&page), lang))),
+            run: topics.and_then(|(analysis, report)| {
+                Some(playground_href(&analysis.scenario(report.main_finding?, lang)?, lang))
+            }),
+            application: answer
+                .application
+                .as_ref()
+                .map(|it| it.as_ref().map(application).map_err(Clone::clone)),
+            has_cluster: answer.cluster.is_some(),
+            error: self.error.clone(),
+            findings: answer.findings.clone(),
+            files: answer.files.clone(),
+            markdown: self.markdown(),
+        }
+    }
+
+    /// The parts in the order of their findings, and what became of the files.
+    fn markdown(&self) -> String {
+        let Latest { lang, ref answer, ref site, .. } = *self;
+        let href = |link: &str| link_href(link, lang).replacen("./", site, 1);
+        let application = answer.application.iter().flatten().map(|report| report.markdown(&href));
+        let cluster = answer.cluster.iter().map(|ClusterAnswer { topics, explanation, .. }| {
+            markdown::write(topics.as_ref().map(|(_, report)| report), explanation.as_ref(), lang)
         });
-        let verdict = self.topics.as_ref().map(|(_, report)| report);
-        let of_application = self.application.as_ref().map(ApplicationReport::markdown);
-        let markdown = of_application.unwrap_or_default()
-            + &markdown::write(verdict, self.explanation.as_ref(), lang);
-        let application = self.application.as_ref().map(|report| application::answer(report, lang));
-        Documents { report, explanation, run, application, markdown }
+        let mut parts = Vec::from_iter(cluster.chain(application));
+        if answer.findings.first().is_some_and(|it| it.part == Part::Application) {
+            parts.reverse();
+        }
+        let is_listed = answer.application.is_some()
+            || answer.files.iter().any(|it| it.status != FileStatus::Used);
+        parts.extend(is_listed.then(|| answer.files_as_markdown(lang)));
+        parts.join("\n")
     }
 }
 
-fn check(request: Check, notify: &mut dyn FnMut(Progress)) -> Result<Latest, InputError> {
-    let lang = request.lang;
-    let Some((may_be_cluster, report)) = application::of_form(&request) else {
-        return check_cluster(request, notify);
+fn check(request: Check, notify: &mut dyn FnMut(Progress)) -> Latest {
+    let Check { lang, text, attachments, options, application, site } = request;
+    let typed = (!text.trim().is_empty()).then(|| Input::new("", &text));
+    let files = attachments.iter().map(|file| Input::streamed(&file.name, file));
+    let inputs = Vec::from_iter(typed.into_iter().chain(files));
+    let (application, version_error) = application_options(application, &options, lang);
+    let application = &application;
+    let request =
+        highwater_application::Request { part: None, cluster: &options, application, lang };
+    let mut answer = highwater_application::answer(&inputs, request, notify);
+    if let Some((message, application)) = version_error.zip(answer.application.as_mut()) {
+        *application = Err(Refusal { message, choices: Vec::new() });
+        answer.findings.retain(|it| it.part != Part::Application);
+    }
+    if let Some((_, report)) = answer.cluster.as_mut().and_then(|it| it.topics.as_mut()) {
+        report.findings.iter_mut().for_each(|finding| finding.topics.clear());
+    }
+    let error = match &answer.cluster {
+        Some(cluster) => cluster.error.as_ref().map(|error| locate(error, &inputs, lang)),
+        None if answer.application.is_none() => {
+            Some(InputError::new("description", my_app::nothing_to_check(lang)))
+        }
+        None => options
+            .has_planned_change()
+            .then(|| InputError::new("description", files::needs_topics(lang))),
     };
-    let alone = |report| Latest {
-        topics: None,
-        explanation: None,
-        application: Some(report),
+    Latest {
+        answer,
+        error,
+        site,
         lang,
-        is_hypothetical: false,
+        is_hypothetical: !options.down.is_empty(),
         expanded: Vec::new(),
-    };
-    // A client's log can also show an incident, and a Compose file can have brokers.
-    match (may_be_cluster.then(|| check_cluster(request, notify).ok()).flatten(), report) {
-        (Some(latest), report) => Ok(Latest { application: report.ok(), ..latest }),
-        (None, report) => report.map(alone),
     }
 }
 
-fn check_cluster(request: Check, notify: &mut dyn FnMut(Progress)) -> Result<Latest, InputError> {
-    let Check { lang, text, attachments, options, .. } = request;
-    let typed = (!text.trim().is_empty()).then(|| ("", Input::new("", &text)));
-    let files = attachments.iter().map(|file| (&*file.name, Input::streamed(&file.name, file)));
-    let (names, inputs): (Vec<&str>, Vec<Input<'_>>) = typed.into_iter().chain(files).unzip();
-    let checked = inputs::check(&inputs, &options, lang, notify)
-        .map_err(|error| InputError::new("description", error.to_string()))?;
-    let (topics, explanation) = match checked {
-        Checked::Files(_)
-            if options.plan.is_some()
-                || options.set_min_isr.is_some()
-                || options.restart.or(options.replace).is_some() =>
-        {
-            return Err(InputError::new("description", files::needs_topics(lang)));
-        }
-        Checked::Files(explanation) => (None, Some(explanation)),
-        Checked::Topics { analysis, explanation } => {
-            let analysis = analysis.map_err(|error| locate(error, &names, lang))?;
-            let mut report = analysis.report(lang);
-            report.findings.iter_mut().for_each(|finding| finding.topics.clear());
-            (Some((*analysis, report)), explanation)
-        }
-    };
-    let is_hypothetical = !options.down.is_empty();
-    Ok(Latest {
-        topics,
-        explanation,
-        application: None,
-        lang,
-        is_hypothetical,
-        expanded: Vec::new(),
-    })
+/// The error is for a release that only the cluster's part can check.
+fn application_options(
+    ApplicationOptions { sliders, values }: ApplicationOptions,
+    cluster: &Options,
+    lang: Lang,
+) -> (highwater_application::Options, Option<String>) {
+    let (overrides, error) =
+        match cluster.kafka.as_ref().map(|it| (it, Settings::read(&format!("kafka={it}")))) {
+            Some((kafka, Err(_))) => (Settings::NONE, Some(before::invalid_version(lang, kafka))),
+            Some((_, Ok(settings))) => (settings, None),
+            None => (Settings::NONE, None),
+        };
+    let [rf, min_isr] = sliders.map_or([None; 2], |values| values.map(Some));
+    let fallback = Settings::NONE.with_replication_factor(rf).with_min_insync_replicas(min_isr);
+    (
+        highwater_application::Options {
+            overrides,
+            fallback,
+            values,
+            typed: Vec::new(),
+            lacks_folders: true,
+        },
+        error,
+    )
 }
 
-fn locate(AnalysisError { input, error }: AnalysisError, names: &[&str], lang: Lang) -> InputError {
-    let name = input.and_then(|index| names.get(index));
-    let cause = error.say(lang);
-    let message = match name {
-        Some(&"") => text::in_input(lang, cause),
+fn locate(error: &ClusterError, inputs: &[Input<'_>], lang: Lang) -> InputError {
+    let cause = &error.message;
+    let message = match error.input.map(|index| inputs[index].name()) {
+        Some("") => text::in_input(lang, cause),
         Some(name) => format!("{name}: {cause}"),
-        None if error.field() == "plan" => text::in_plan(lang, cause),
-        None => cause,
+        None if error.field == "plan" => text::in_plan(lang, cause),
+        None => cause.clone(),
     };
-    InputError::new(error.field(), message)
+    InputError::new(error.field, message)
 }

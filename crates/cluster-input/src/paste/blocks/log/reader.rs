@@ -26,6 +26,9 @@ pub(crate) enum Use {
     Other,
 }
 
+/// `ReplicaManager` logs this for any failed write. The exception below it is the message.
+const FAILED_APPEND: &str = "Error processing append operation on partition";
+
 /// A line with a time. Its exception or list of settings follows on lines without one.
 #[derive(Clone, Copy)]
 struct Event {
@@ -218,9 +221,13 @@ impl<'a> Reader<'a> {
         self.log.lines += 1;
         match continued {
             Some(event) if is_exception => {
+                if entry.is_none() && self.position.above.contains(FAILED_APPEND) {
+                    self.count_unrecognized(line);
+                }
                 self.exits.read_exception(&mut self.log.entries, line, event.first_line)
             }
             None if entry.is_none()
+                && !text.contains(FAILED_APPEND)
                 && !routine::is_below_warning(text)
                 && !harmless::is_noise(text) =>
             {
