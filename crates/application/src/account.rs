@@ -4,7 +4,7 @@ use highwater_messages::{Lang, my_app as words};
 use serde::{Deserialize, Serialize};
 
 use crate::Report;
-use crate::files::Files;
+use crate::files::{Files, extension};
 use crate::inputs::{Given, Kind};
 use crate::settings::Use;
 
@@ -51,20 +51,26 @@ pub(crate) fn of(
             Some(words::in_source(lang, &label, message))
         });
         let mut mentions = files.iter().flat_map(|it| &it.mentions);
-        let is_related = given.names_kafka() || mentions.any(|it| it.place.input == index);
         let usage = report.and_then(|it| it.uses.get(&index));
+        let is_related = given.names_kafka()
+            || usage == Some(&Use::Searched)
+            || mentions.any(|it| it.place.input == index);
+
         let (status, sentence): (_, fn(Lang, String) -> String) = match (given.kind, usage) {
             (Kind::ClientLog, _) if of_cluster.contains(&index) => (Used, words::file_of_both),
             (_, Some(Use::Applied)) if given.of_cluster.is_some() => (Used, words::file_of_both),
             (_, Some(Use::Applied)) => (Used, words::file_of_application),
             (_, Some(Use::Inactive)) => (Used, words::file_not_loaded),
-            (Kind::Cluster, _) => (Used, words::file_of_cluster),
             (Kind::Configuration | Kind::ClientLog, None) if report.is_none() && is_related => {
                 (Used, words::file_of_application)
             }
             (Kind::Scenario, _) => (NotRead, words::file_is_scenario),
             (Kind::Answer, _) => (NotRead, words::file_is_answer),
-            _ if of_cluster.contains(&index) => (Used, words::file_of_cluster),
+            _ if of_cluster.contains(&index)
+                && (is_related || given.kind == Kind::Cluster || extension(name) != "md") =>
+            {
+                (Used, words::file_of_cluster)
+            }
             _ if !is_related => (Unrelated, words::file_unrelated),
             (_, Some(Use::Read)) => (Used, words::file_without_settings),
             _ if files.is_some() => (NotRead, words::file_searched),

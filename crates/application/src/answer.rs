@@ -84,10 +84,11 @@ pub fn answer(
     let of_cluster = cluster_inputs(&given, request, has_application);
     let mut cluster = (!of_cluster.is_empty())
         .then(|| ClusterAnswer::new(of_cluster.clone(), request.cluster, lang, progress));
-    // A client's log need not have any message about the cluster.
-    let has_only_logs = of_cluster.iter().all(|(index, _)| given[*index].kind == Kind::ClientLog);
+    // An application's log or script need not have anything about the cluster.
     let is_asked = part == Some(Part::Cluster) || request.cluster.has_planned_change();
-    cluster.take_if(|it| has_only_logs && !is_asked && it.error.is_some());
+    cluster.take_if(|it| {
+        has_application && !is_asked && it.error.as_ref().is_some_and(|it| it.lacks_content)
+    });
 
     let damaged = cluster.as_ref().map_or(&[][..], |it| &it.damaged);
     let application = files.as_mut().map(|files| {

@@ -32,11 +32,19 @@ pub struct ClusterError {
     pub message: String,
     /// Whether the message is about a line of the plan.
     pub is_in_plan: bool,
+    /// Whether the inputs only have nothing about a cluster.
+    pub(crate) lacks_content: bool,
 }
 
 impl ClusterError {
     fn new(input: Option<usize>, message: String) -> ClusterError {
-        ClusterError { input, field: "description", message, is_in_plan: false }
+        ClusterError {
+            input,
+            field: "description",
+            message,
+            is_in_plan: false,
+            lacks_content: false,
+        }
     }
 }
 
@@ -92,6 +100,7 @@ impl ClusterAnswer {
                     input: input.and_then(|it| indices.get(it).copied()),
                     field: error.field(),
                     message: error.say(lang),
+                    lacks_content: error.lacks_content(),
                     is_in_plan: matches!(error, Error::Input(Objection::Plan(_))),
                 };
                 Some((located, !error.is_past_limit()))

@@ -80,8 +80,10 @@ impl<'a> Context<'a> {
         {
             doubts.push(Doubt::in_entry(Cause::Workers, entry));
         }
-        doubts.retain(|it| !it.is_settled(&given, values));
-        given.doubts = doubts;
+        let (settled, open): (Vec<_>, _) =
+            doubts.into_iter().partition(|it| it.is_settled(&given, values));
+        given.settled.extend(settled);
+        given.doubts = open;
         Application::new(given, topic, kafka, values.clone(), self.lang).map_err(Stop::Error)
     }
 

@@ -7,7 +7,7 @@ use highwater_protocol::version::Release;
 use crate::application::Application;
 use crate::choices::*;
 use crate::context::OLD_CLIENT;
-use crate::files::{Entry, Place};
+use crate::files::{Entry, Place, extension};
 use crate::outcomes::Outcome::{self, Lost, NeverProcessed, WrittenTwice};
 use crate::outcomes::Verdict;
 use crate::settings::*;
@@ -35,6 +35,12 @@ pub(crate) enum Cause {
     DamagedFile,
     /// The listener acknowledges by itself, so it may do that from several threads.
     Workers,
+    /// The listener may hand its records to another thread.
+    Threads,
+    /// A deployment takes variables from elsewhere.
+    Variables,
+    /// The Java client may be one whose default is `acks=1`.
+    OldClient,
     /// The files name a topic that the description lacks.
     Topic,
 }
@@ -93,6 +99,11 @@ impl Doubt {
     /// The one choice that settles it: its name, and its values.
     pub(crate) fn choice(&self, settings: &Configuration) -> Option<(String, Vec<String>)> {
         let (name, values): (&str, &[&str]) = match self.cause {
+            // Prose sets nothing.
+            _ if ["md", "adoc", "rst", "sql"].contains(&extension(&self.place.file)) => {
+                return Some((self.handle(), vec![IGNORED.to_owned()]));
+            }
+            Cause::Threads => (PROCESSING.name, PROCESSING.values),
             Cause::Setting(setting) if !setting.tried.is_empty() => (setting.name, setting.tried),
             Cause::Placeholder(Some(setting)) => (&self.subject, setting.tried),
             Cause::ErrorHandler => (FAILED_RECORD.name, FAILED_RECORD.values),
@@ -102,7 +113,9 @@ impl Doubt {
             Cause::Profiles | Cause::Placeholder(None) if settings.profiles.1.len() > 1 => {
                 return Some((PROFILE.to_owned(), settings.profiles.1.clone()));
             }
-            Cause::Library => (CLIENT_VERSION, &[Release::LATEST.name(), OLD_CLIENT]),
+            Cause::Library | Cause::OldClient => {
+                (CLIENT_VERSION, &[Release::LATEST.name(), OLD_CLIENT])
+            }
             Cause::DamagedFile | Cause::Topic => return None,
             _ => return Some((self.handle(), vec![IGNORED.to_owned()])),
         };
@@ -129,10 +142,10 @@ impl Doubt {
                 .get(&self.subject)
                 .or(values.get(setting.map_or(PROFILE, |it| it.name)))
                 .is_some(),
-            Cause::Library => values.get(CLIENT_VERSION).is_some(),
+            Cause::Library | Cause::OldClient => values.get(CLIENT_VERSION).is_some(),
             Cause::Profiles => values.get(PROFILE).is_some(),
             Cause::ErrorHandler => values.get(FAILED_RECORD.name).is_some(),
-            Cause::Workers => values.get(PROCESSING.name).is_some(),
+            Cause::Workers | Cause::Threads => values.get(PROCESSING.name).is_some(),
             _ => false,
         }
     }
@@ -149,12 +162,24 @@ impl Doubt {
             Cause::Setting(setting) | Cause::Placeholder(Some(setting)) => {
                 rows_of(setting, application).contains(&outcome)
             }
-            Cause::ErrorHandler | Cause::Interceptor | Cause::Workers => outcome == NeverProcessed,
+            Cause::ErrorHandler | Cause::Interceptor | Cause::Workers | Cause::Threads => {
+                outcome == NeverProcessed
+            }
+            Cause::OldClient => {
+                let has_default = |setting| {
+                    settings.values.get(setting).is_some_and(|it| it.origin == Origin::Default)
+                };
+                let is_chosen = settings.is_on(IDEMPOTENCE) && !has_default(IDEMPOTENCE);
+                outcome == Lost && has_default(ACKS) && !is_chosen
+                    || outcome == WrittenTwice && has_default(IDEMPOTENCE)
+            }
             Cause::Topic => outcome == Lost,
             Cause::Client(side) => outcome.side() == side,
-            Cause::MissingFile | Cause::Profiles | Cause::Placeholder(None) | Cause::Framework => {
-                !is_logged
-            }
+            Cause::MissingFile
+            | Cause::Variables
+            | Cause::Profiles
+            | Cause::Placeholder(None)
+            | Cause::Framework => !is_logged,
             Cause::Source | Cause::Library | Cause::DamagedFile => true,
         }
     }
@@ -190,6 +215,10 @@ fn rows_of(setting: &Setting, application: &Application) -> &'static [Outcome] {
         _ if setting == TRANSACTIONAL_ID => &Outcome::ALL[WrittenTwice as usize..],
         Side::Producer => &[WrittenTwice],
         Side::Consumer => &[NeverProcessed],
-        Side::Topic => &[Lost],
+        // With a full ISR, the other settings of a topic only matter in a disaster.
+        Side::Topic if setting == REPLICATION_FACTOR || application.topic.in_sync.is_some() => {
+            &[Lost]
+        }
+        Side::Topic => &[],
     }
 }

@@ -176,7 +176,7 @@ impl Files {
             _ => {}
         }
         let scope = match given.kind {
-            Kind::Cluster | Kind::ClientLog => Scope::Output,
+            Kind::Cluster | Kind::ClientLog if extension(name) != "sh" => Scope::Output,
             _ if given.names_kafka() => Scope::AboutKafka,
             _ => Scope::Text,
         };

@@ -22,6 +22,10 @@ pub const ANSWER_MARK: &str = "<!-- An answer of Highwater -->";
 
 const CODE_EXTENSIONS: &str = "c cc cjs clj cpp cs ex exs go gradle groovy h hcl java js jsx kt kts mjs php py rb rs scala swift tf tfvars ts tsx xml";
 
+pub(crate) fn is_code(path: &str) -> bool {
+    CODE_EXTENSIONS.split(' ').any(|it| it == extension(path))
+}
+
 /// What an input is.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Kind {
@@ -50,7 +54,7 @@ impl Kind {
         let first = text.lines().find(|line| is_content(line)).unwrap_or_default();
         match extension(name) {
             _ if text.trim_end().ends_with(ANSWER_MARK) => Kind::Answer,
-            ending if CODE_EXTENSIONS.split(' ').any(|it| it == ending) => Kind::Code,
+            _ if is_code(name) => Kind::Code,
             ending if ending == "hw" || first.starts_with("scenario ") => Kind::Scenario,
             _ if files::log::has_values(text) => Kind::ClientLog,
             _ if OF_APPLICATION.is_match(file_name(name)) => Kind::Configuration,
@@ -93,7 +97,7 @@ impl Kind {
     #[must_use]
     pub fn command(self) -> Option<&'static str> {
         match self {
-            Kind::Configuration | Kind::ClientLog => Some("app"),
+            Kind::Configuration | Kind::ClientLog | Kind::Code => Some("app"),
             Kind::Cluster => Some("before"),
             Kind::Scenario => Some("run"),
             _ => None,
@@ -152,6 +156,7 @@ impl<'a> Given<'a> {
     }
 
     pub(crate) fn names_kafka(&self) -> bool {
-        [self.input.name(), &self.text].iter().any(|it| it.to_ascii_lowercase().contains("kafka"))
+        let text = [self.input.name(), &self.text].concat().to_ascii_lowercase();
+        ["kafka", "producerconfig", "consumerconfig"].iter().any(|it| text.contains(it))
     }
 }

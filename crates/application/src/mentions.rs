@@ -6,6 +6,7 @@ use std::sync::LazyLock;
 
 use aho_corasick::AhoCorasick;
 
+use crate::choices::CLIENT_VERSION;
 use crate::doubts::{Cause, Doubt};
 use crate::files::{Entry, Place};
 use crate::settings::*;
@@ -21,6 +22,10 @@ pub(crate) enum Scope {
 }
 
 use Scope::{AboutKafka, Output, Text};
+
+const DEFAULT_REPLICAS: &str = "default.replication.factor";
+/// A factory that the code makes has none of the settings in Spring's files, unless the code asks for them.
+const OWN_FACTORY: &str = "DefaultKafkaConsumerFactory";
 
 /// Names, separated by spaces, with what they can change. A name without a cause hides the shorter ones within it.
 const TERMS: &[(&str, Scope, Option<Cause>)] = &[
@@ -45,11 +50,13 @@ const TERMS: &[(&str, Scope, Option<Cause>)] = &[
     ("retry.topic.enabled", Output, Some(Cause::Setting(RETRY_TOPICS))),
     ("auto.offset.reset", Output, Some(Cause::Setting(OFFSET_RESET))),
     ("offset.reset", AboutKafka, Some(Cause::Setting(OFFSET_RESET))),
-    (
-        "replication.factor TopicBuilder NewTopic",
-        AboutKafka,
-        Some(Cause::Setting(REPLICATION_FACTOR)),
-    ),
+    ("replication.factor", AboutKafka, Some(Cause::Setting(REPLICATION_FACTOR))),
+    ("TopicBuilder NewTopic", Text, Some(Cause::Setting(REPLICATION_FACTOR))),
+    (DEFAULT_REPLICAS, Output, Some(Cause::Setting(REPLICATION_FACTOR))),
+    (OWN_FACTORY, Text, Some(Cause::Setting(OFFSET_RESET))),
+    ("Async", AboutKafka, Some(Cause::Threads)),
+    ("env_file envFrom", Output, Some(Cause::Variables)),
+    ("spring.cloud.config.uri PropertySource setAdditionalProfiles", Text, Some(Cause::Source)),
     ("offsets.topic.replication.factor state.log.replication.factor", Output, None),
     ("min.insync.replicas", Text, Some(Cause::Setting(MIN_ISR))),
     ("unclean.leader.election", Text, Some(Cause::Setting(UNCLEAN))),
@@ -154,6 +161,23 @@ fn terms(text: &str, scope: Scope) -> Vec<(usize, &'static str, Cause)> {
     found
 }
 
+/// Where a build file or a log names a Java client before 3.0, or Spring Boot up to 2.5, which has such a client.
+fn old_release(text: &str) -> Option<usize> {
+    let names = [
+        ("kafka-clients", (3, 0)),
+        ("Kafka version", (3, 0)),
+        ("spring-boot-starter-parent", (2, 6)),
+        ("org.springframework.boot", (2, 6)),
+    ];
+    names.into_iter().find_map(|(name, first_new)| {
+        text.match_indices(name).map(|(at, _)| at).find(|at| {
+            let words = text[at + name.len()..].split(|it: char| !it.is_alphanumeric()).filter(|it| !it.is_empty());
+            let mut numbers = words.skip_while(|it| ["artifactId", "version"].contains(it)).map(str::parse::<u8>);
+            matches!((numbers.next(), numbers.next()), (Some(Ok(major)), Some(Ok(minor))) if (major, minor) < first_new)
+        })
+    })
+}
+
 /// The number of the first line of a text that has a name, in any spelling.
 pub(crate) fn line_of(text: &str, name: &str) -> Option<usize> {
     let (letters, name) = (letters(text), Some(letters(name)).filter(|it| !it.is_empty())?);
@@ -185,7 +209,12 @@ pub(crate) fn in_entry(entry: &Entry) -> Vec<Doubt> {
         .into_iter()
         .map(|(.., cause)| Doubt { value: None, ..Doubt::in_entry(cause, entry) });
     // The names of classes are also the names of metrics and loggers.
-    let is_setting = |it: &Doubt| !matches!(it.cause, Cause::Client(_) | Cause::ErrorHandler);
+    let is_setting = |it: &Doubt| {
+        !matches!(
+            it.cause,
+            Cause::Client(_) | Cause::ErrorHandler | Cause::Threads | Cause::Variables
+        )
+    };
     of_key.chain(of_value).filter(is_setting).collect()
 }
 
@@ -208,15 +237,31 @@ impl<'a> Search<'a> {
         let lines = Vec::from_iter(chunk.lines());
         for (index, name, cause) in terms(chunk, self.scope) {
             let (line, number) = (lines[index], self.start.line + index);
-            let is_import = line.starts_with("import ") && cause != Cause::Framework;
-            let is_output = self.scope == Output && NOT_SETTINGS.iter().any(|it| line.contains(it));
+            let is_harmless = match name {
+                _ if line.starts_with("import ") => cause != Cause::Framework,
+                DEFAULT_REPLICAS => {
+                    line.trim_end_matches(['"', '\'', ' ']).ends_with(['2', '3', '4', '5'])
+                }
+                OWN_FACTORY => chunk.contains("buildConsumerProperties"),
+                "Async" => !line.contains("@Async") || !chunk.contains("@KafkaListener"),
+                _ => self.scope == Output && NOT_SETTINGS.iter().any(|it| line.contains(it)),
+            };
             let is_known =
                 self.explained.contains(&number) || self.found.iter().any(|it| it.cause == cause);
-            let name = if let Cause::Setting(setting) = cause { setting.name } else { name };
+            let name = match cause {
+                Cause::Setting(setting) if !name.starts_with(char::is_uppercase) => setting.name,
+                _ => name,
+            };
             self.found.extend(
-                (!is_import && !is_output && !is_known)
+                (!is_harmless && !is_known)
                     .then(|| Doubt::in_text(cause, name, self.start.at(number))),
             );
+        }
+        if let Some(at) =
+            old_release(chunk).filter(|_| self.found.iter().all(|it| it.cause != Cause::OldClient))
+        {
+            let place = self.start.at(self.start.line + chunk[..at].matches('\n').count());
+            self.found.push(Doubt::in_text(Cause::OldClient, CLIENT_VERSION, place));
         }
         self.start.line += lines.len();
     }

@@ -71,6 +71,8 @@ pub(crate) enum Origin {
 /// What the readers have made of an input, from the least to the most.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
 pub(crate) enum Use {
+    /// No reader knows it, and it has a mention.
+    Searched,
     /// It has no key on which the answer depends.
     Read,
     /// Spring knows it, and does not load it.
@@ -97,6 +99,8 @@ pub(crate) struct Configuration {
     /// The keys that are not simulated, and on which no answer depends.
     pub(crate) others: Vec<Other>,
     pub(crate) doubts: Vec<Doubt>,
+    /// The doubts that the user's values have settled.
+    pub(crate) settled: Vec<Doubt>,
     /// Whether a listener container of Spring runs the consumer.
     pub(crate) has_container: bool,
     /// The active profiles, and every profile that the files name.
@@ -183,10 +187,13 @@ impl Configuration {
                 found.push(Doubt::in_text(Cause::Placeholder(setting), name, place));
             }
         }
+        let has_variables = files.all.iter().any(|it| it.format == Format::Environment);
+        found.retain(|it| it.cause != Cause::Variables || !has_variables);
+        found.iter().for_each(|it| self.note(&it.place, Use::Searched));
         self.doubts.extend(found);
         self.doubts.sort_by(|first, second| first.place.cmp(&second.place));
         let mut doubts = std::mem::take(&mut self.doubts);
-        doubts.retain(|it| !it.is_ignored(values));
+        self.settled.extend(doubts.extract_if(.., |it| it.is_ignored(values)));
         let has_no_side = self.sides.is_empty();
         for side in Side::CLIENTS {
             let shows = |it: &&Doubt| {

@@ -11,6 +11,7 @@ use crate::choices::{Question, Stop, Subject, TOPIC, Values};
 use crate::cluster::ClusterAnswer;
 use crate::context::Context;
 use crate::doubts::{Cause, Doubt};
+use crate::inputs::is_code;
 use crate::settings::{
     Configuration, MIN_ISR, Origin, REPLICATION_FACTOR, Setting, UNCLEAN, Value,
 };
@@ -69,7 +70,9 @@ impl Context<'_> {
             let chosen = Some(with(&|it| it == name)).filter(|it| all.is_empty() || !it.is_empty());
             return chosen.ok_or_else(|| Stop::Error(words::unknown_topic(self.lang, name)));
         }
-        let named = with(&|name| given.topics.iter().any(|it| it.name.as_deref() == Some(name)));
+        let named = with(&|name| {
+            given.topics.iter().any(|it| it.name.as_deref() == Some(name)) || self.is_in_code(name)
+        });
         let own = with(&|name| !name.starts_with('_'));
         let mut certain = given.topics.iter().filter(|it| it.is_certain);
         if certain.clone().any(|it| it.name.is_none()) {
@@ -83,6 +86,11 @@ impl Context<'_> {
             return Ok(named);
         }
         Ok(if has_described { named } else { own })
+    }
+
+    fn is_in_code(&self, topic: &str) -> bool {
+        let mut code = self.files.texts.values().filter(|(start, _)| is_code(&start.file));
+        code.any(|(_, text)| text.contains(&format!("\"{topic}\"")))
     }
 
     /// Adds the settings of the topic.
@@ -114,8 +122,9 @@ impl Context<'_> {
         let min_isr = chosen.min_insync_replicas().or(count(MIN_ISR)?);
         let min_isr = min_isr.or(described.filter(|it| it.is_min_isr_known).map(|it| it.min_isr));
         let unclean = chosen.unclean().map(|it| it == UncleanElection::Enabled);
-        let unclean =
-            unclean.or(typed(UNCLEAN)?.map(|it| it == "true")).or(described.map(|it| it.unclean));
+        let unclean = unclean
+            .or(typed(UNCLEAN)?.map(|it| it == "true"))
+            .or(described.and_then(|it| it.unclean));
         let usual_rf = self.described.brokers.unwrap_or(3);
         let usual_min_isr =
             described.map_or(if rf.unwrap_or(usual_rf) < 3 { 1 } else { 2 }, |it| it.min_isr);

@@ -81,9 +81,9 @@ pub(crate) fn worse_profiles(player: &Player<'_>, variants: &Variants) -> Vec<St
         let other = player.variants(&values.with(PROFILE, profile)).ok()?;
         let is_worse = |it: &Outcome| {
             variants.all.iter().all(|own| own.simulated[*it as usize] == Verdict::No)
-                && (other.may_have(*it)
-                    || [variants, &other].map(|all| all.verdicts[*it as usize])
-                        == [Verdict::No, Verdict::NotKnown])
+                && other.all.iter().any(|variant| {
+                    matches!(variant.simulated[*it as usize], Verdict::Yes | Verdict::NotKnown)
+                })
         };
         let rows = Outcome::titles(Outcome::ALL.into_iter().filter(is_worse), lang)?;
         Some(words::worse_profile(lang, active.join(","), profile, rows))

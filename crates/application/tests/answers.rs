@@ -222,6 +222,19 @@ fn the_name_of_the_topic_is_resolved_as_any_value() {
 }
 
 #[test]
+fn a_topic_that_the_code_names_fits_too() {
+    let topics =
+        topic("orders", "1,2,3", "1,2,3", "min.insync.replicas=2") + &topic("audit", "1", "1", "");
+    let files =
+        format!("==> a.yml\nspring.kafka.template.default-topic: orders\n==> t.txt\n{topics}");
+    assert!(given(&files, "").keeps_records);
+    assert_eq!(
+        given(&format!("{files}==> A.java\ntemplate.send(\"audit\", it);"), "").questions[0].name,
+        "topic"
+    );
+}
+
+#[test]
 fn a_short_isr_and_a_single_copy_of_the_offsets_are_played() {
     let with = |settings: &str, topics: &str| {
         given(&format!("==> a.properties\n{settings}\n==> t.txt\n{topics}"), "")

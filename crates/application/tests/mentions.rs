@@ -82,6 +82,53 @@ fn a_word_that_only_looks_like_a_setting_changes_nothing() {
 }
 
 #[test]
+fn a_sign_of_settings_elsewhere_takes_a_no_away() {
+    let main = "==> application.yml\nspring.kafka.producer.retries: 5000\nspring.kafka.consumer.auto-offset-reset: earliest\n";
+    let broker = |count| {
+        format!("server.properties\nnode.id=1\nlog.dirs=/a\ndefault.replication.factor={count}")
+    };
+    for (file, question) in [
+        ("", ""),
+        (&broker(3), ""),
+        (&broker(1), "replication.factor"),
+        ("A.java\nnew NewTopic(\"a\", 3, (short) 1)", "replication.factor"),
+        (
+            "create.sh\nkafka-topics.sh --create --topic a --replication-factor 1",
+            "replication.factor",
+        ),
+        ("A.java\nnew DefaultKafkaConsumerFactory<>(new HashMap<>())", "auto.offset.reset"),
+        ("A.java\nnew DefaultKafkaConsumerFactory<>(properties.buildConsumerProperties())", ""),
+        ("A.java\n@Async @KafkaListener void on() {}", "processing"),
+        (
+            "pom.xml\n<artifactId>kafka-clients</artifactId>\n<version>2.5.1</version>",
+            "client-version",
+        ),
+        ("pom.xml\n<artifactId>kafka-clients</artifactId>\n<version>3.5.1</version>", ""),
+        ("build.gradle\nid 'org.springframework.boot' version '2.5.14'", "client-version"),
+        ("a.log\n2026-12-28 10:20:01 INFO Kafka version: 2.5.1", "client-version"),
+        ("a.yml\nservices:\n  a: {image: shop, env_file: prod.env}", "a.yml"),
+        ("README.md\nIt waits for acks.", "README.md"),
+    ] {
+        let file = if file.is_empty() { String::new() } else { format!("==> {file}\n") };
+        let report = given(&format!("{main}{file}"), "failed-record=dead-letter");
+        assert_eq!(
+            (report.keeps_records, report.questions.first().map_or("", |it| &it.name)),
+            (question.is_empty(), question),
+            "{file}"
+        );
+    }
+}
+
+#[test]
+fn a_paste_keeps_both_its_keys_and_its_variables() {
+    let (keys, variables) =
+        ("spring:\n  kafka.consumer.group-id: g\n", "SPRING_KAFKA_PRODUCER_ACKS=1\nno_proxy=a\n");
+    for text in [format!("{keys}{variables}"), format!("{variables}{keys}")] {
+        assert_eq!(letters(&pasted(&text, "")), "yyyyy", "{text}");
+    }
+}
+
+#[test]
 fn a_listener_in_the_code_shows_a_consumer() {
     let files = "==> application.yml\nspring.kafka.producer.acks: all\n==> A.java\n@KafkaListener(topics = \"a\")";
     assert_eq!(letters(&given(files, "")), "nynyy");
@@ -92,6 +139,7 @@ fn a_listener_in_the_code_shows_a_consumer() {
 fn no_default_is_listed_that_a_library_or_a_framework_replaces() {
     for text in [
         "acks=all\nsasl.mechanisms=PLAIN",
+        "acks=all\nauto.offset.reset=smallest\nenable.auto.offset.store=false",
         "acks=all\nssl.ca.location=ca.pem",
         "spring.cloud.stream.defaultBinder=kafka",
         "spring.application.name=a\nmp.messaging.outgoing.a.connector=smallrye-kafka",

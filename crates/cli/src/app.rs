@@ -114,7 +114,12 @@ impl AppArgs {
 
 pub(crate) fn app(args: &AppArgs) -> Result<CommandResult, CommandResult> {
     let (lang, sources) = (args.lang.get(), input::open_all(args.files.iter())?);
-    let names = args.files.iter().map(|name| if name == "-" { "" } else { name });
+    // `patch` refuses an absolute path.
+    let folder = format!("{}/", std::env::current_dir().unwrap_or_default().display());
+    let names = args
+        .files
+        .iter()
+        .map(|name| if name == "-" { "" } else { name.strip_prefix(&folder).unwrap_or(name) });
     let inputs =
         Vec::from_iter(names.zip(&sources).map(|(name, source)| Input::streamed(name, &**source)));
     let mut cluster = cluster::Options::default();

@@ -20,8 +20,7 @@ pub(crate) fn around(answer: &Answer, own: Part, lang: Lang) -> [String; 2] {
         };
         let lines =
             String::from_iter(findings.iter().filter(is_shown).map(|it| format!("{}\n", it.text)));
-        let names = answer.files.iter().filter(|it| it.status == FileStatus::Used);
-        let names = names.filter(|it| command == "app" || it.is_of_cluster);
+        let names = answer.files.iter().filter(|it| command == "app" || it.is_of_cluster);
         let call = call(command, names);
         (!lines.is_empty()).then(|| format!("{lines}{}\n", words::details_in(lang, call)))
     };

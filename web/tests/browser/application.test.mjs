@@ -54,3 +54,45 @@ test("a row and the change open in the playground", async (t) => {
     assert.match(await page.getByTestId("result").innerText(), result);
   }
 });
+
+const file = (name, text) => ({ name, mimeType: "text/plain", buffer: Buffer.from(text) });
+const TOPICS = readFileSync(new URL("../../../crates/cluster-check/tests/cases/with-offsets.txt", import.meta.url), "utf8");
+
+test("an application's file leaves the cluster's answer first, and a mistake leaves the form", async (t) => {
+  const { page } = await open(t, { path: "before.html", hash: "restart" });
+  await page.locator("#description").fill(TOPICS);
+  await page.locator("#brokers").fill("2");
+  await page.getByLabel("Open files").setInputFiles([file("application.yml", "spring.kafka.producer.acks: all"), file("notes.md", "# Notes")]);
+  await headline(page, "loses no acknowledged record");
+  assert.match(await page.locator(".headline").first().innerText(), /^Do not restart broker 2/);
+  assert.match(await page.locator(".ranking").innerText(), /Do not restart broker 2.*loses no acknowledged record/s);
+  assert.match(await page.getByTestId("files").innerText(), /application\.yml: used.*notes\.md: has nothing about Kafka/s);
+  await assertAccessible(page, "both parts");
+
+  await page.locator("#brokers").fill("9");
+  await page.locator("#brokers[aria-invalid]").waitFor();
+  await headline(page, "This is for the topic parcels");
+});
+
+test("a mention is settled in the page, the choice stays visible, and the diff keeps its line endings", async (t) => {
+  const { page } = await open(t, { path: "before.html", hash: "application" });
+  const attach = (...files) => page.getByLabel("Open files").setInputFiles(files);
+  await attach(file("application.yml", "spring.kafka.producer.acks: 1\r\n"), file("Config.kt", "config[ACKS_CONFIG] = level"));
+  await headline(page, "Config.kt:1 mentions acks");
+  await page.getByLabel("Which value does acks really have?").selectOption("all");
+  await headline(page, "loses no acknowledged record");
+  await page.locator("fieldset #app-acks").selectOption("not specified");
+  await headline(page, "It is not known");
+  await page.getByRole("button", { name: "Remove Config.kt" }).click();
+  await headline(page, "can lose a record after Kafka");
+  assert.match(await page.locator(".application .commands pre").textContent(), /acks: 1\r\n.*acks: all\r\n/);
+  assert.match(await page.locator(".markdown pre").textContent(), /\[Watch it\]\(<http/);
+});
+
+test("a producer that would not start leaves the choice of the client", async (t) => {
+  const { page } = await open(t, { path: "before.html", hash: "application" });
+  await page.locator("#description").fill("max.in.flight.requests.per.connection=10");
+  await page.getByRole("alert").filter({ hasText: "would not start" }).waitFor();
+  await page.getByLabel("Version of the Java client").selectOption("3.9");
+  await headline(page, "but it can repeat one");
+});

@@ -25,6 +25,8 @@ const press = (page, name) => page.getByRole("button", { name, exact: true }).cl
 const unfold = (page) => page.locator("#findings > summary").click();
 const marked = (page, mark) => page.locator(`.broker.${mark}`).evaluateAll((all) => all.map((one) => Number(one.dataset.broker)));
 
+const hasAllTopics = (page) => page.getByLabel("The description has all topics").check();
+
 async function before(t, { text, ...options } = {}) {
   const { page } = await open(t, { lang: "en", ...options, path: "before.html" });
   if (text) await page.locator("#description").fill(text);
@@ -35,6 +37,8 @@ test("a paste becomes a picture, and a finding opens in the playground with the 
   const requests = [];
   const prepare = (page) => page.context().on("request", (request) => requests.push(`${request.method()} ${request.url()}`));
   const page = await before(t, { prepare, text: describeCluster(3, 10).replaceAll("topic-0", "invoices") });
+  await headline(page, "lacks __consumer_offsets");
+  await hasAllTopics(page);
   await headline(page, "no single event");
   assert.deepEqual(await marked(page, "safe"), [1001, 1002, 1003]);
 
@@ -216,7 +220,7 @@ test("the input survives a worker that can't load", async (t) => {
   await status(page, "The check could not run");
   await page.context().unrouteAll();
   await press(page, "Check");
-  await headline(page, "no single event");
+  await headline(page, "lacks __consumer_offsets");
 });
 
 for (const [lang, theme] of [["ko", "light"], ["en", "dark"]]) {
@@ -272,6 +276,7 @@ const transcript = (name) => readFileSync(fixture(`transcripts/${name}/in0.json`
 
 test("the page answers whether a broker can be restarted, and nothing that is out of sync is green", async (t) => {
   const page = await before(t, { text: describeCluster(3, 10) });
+  await hasAllTopics(page);
   await page.getByLabel("Restart a").check();
   await page.locator("#brokers").fill("1001");
   await headline(page, "Broker 1001 can be restarted now");
@@ -297,7 +302,7 @@ test("a snapshot is compared with the clock, or with the time in the form", asyn
   await headline(page, "Broker 3 can be restarted now");
 });
 
-test("the answer can be copied and saved as Markdown, links to its run, and survives a reload", async (t) => {
+test("the answer can be copied and saved as Markdown, links to its run, and leaves nothing in the history", async (t) => {
   const page = await before(t, { hash: "restart" });
   await page.context().grantPermissions(["clipboard-read", "clipboard-write"]);
   await page.locator("#example").click();
@@ -313,9 +318,11 @@ test("the answer can be copied and saved as Markdown, links to its run, and surv
   const copied = await page.evaluate(() => navigator.clipboard.readText());
   assert.match(copied, /^\*\*Do not restart broker 103 now\.\*\*/);
   const [download] = await Promise.all([page.waitForEvent("download"), press(page, "Download answer.md")]);
-  assert.equal(readFileSync(await download.path(), "utf8"), copied);
-  await page.reload();
-  await headline(page, "Do not restart broker 103");
+  const saved = readFileSync(await download.path(), "utf8");
+  assert.ok(saved.startsWith(copied));
+  assert.equal(await page.evaluate(() => history.state), null);
+  await page.getByLabel("Open files").setInputFiles(file("answer.md", saved));
+  await page.getByTestId("files").getByText("answer.md: not read, since it is an answer of Highwater").waitFor();
 });
 
 test("a file that is opened twice counts once, and pressing a rack stops its controllers too", async (t) => {

@@ -49,6 +49,13 @@ fn caption(line: &str) -> Option<&str> {
     Some(has_name.then(|| CAPTION.captures(line)?.get(1))??.as_str())
 }
 
+/// Whether a line begins a variable, or else a key of YAML or properties. `None` if it can be either, or neither.
+fn is_variable(line: &str) -> Option<bool> {
+    let key = Some(key_of(line)).filter(|_| KEY.is_match(line))?;
+    let is_key = key.contains('.') || line.trim_start_matches(key).starts_with(':');
+    (is_key || !key.contains(char::is_lowercase)).then_some(!is_key)
+}
+
 fn is_description(line: &str) -> bool {
     line.trim_start().starts_with("Topic:") && line.contains("Partition")
 }
@@ -80,11 +87,19 @@ pub(crate) fn divide(text: &str) -> Option<[String; 2]> {
 /// A file with a name is one section. The lines of a section count from the first one that its file has.
 pub(super) fn sections<'a>(text: &'a str, name: Option<&'a str>) -> Vec<Section<'a>> {
     let mut all = vec![Section { name, first_line: 1, lines: Vec::new() }];
+    let mut has_variables = None;
     for (line, number) in text.lines().zip(1..) {
         if let Some(caption) = name.is_none().then(|| caption(line)).flatten() {
             all.push(Section { name: Some(caption), first_line: number + 1, lines: Vec::new() });
+            has_variables = None;
             continue;
         }
+        // Variables and keys need no caption between them.
+        let kind = name.is_none().then(|| is_variable(line)).flatten();
+        if kind.is_some() && has_variables.is_some() && kind != has_variables {
+            all.push(Section { name: None, first_line: number, lines: Vec::new() });
+        }
+        has_variables = kind.or(has_variables);
         let section = all.last_mut().expect("there is a first one");
         let line = if is_fence(line) || PROMPT.is_match(line) { "" } else { line };
         if name.is_none() && line.is_empty() && section.lines.is_empty() {

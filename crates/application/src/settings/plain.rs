@@ -65,7 +65,14 @@ pub(super) fn read(
         configuration.entries.extend(file.entries().cloned());
         for entry in file.entries() {
             if let Some(setting) = Setting::of_client(&entry.key).filter(|it| it.side == side) {
-                configuration.take(setting, entry, resolve(entry, setting, values), lang)?;
+                let taken =
+                    configuration.take(setting, entry, resolve(entry, setting, values), lang);
+                // Another library has other values too.
+                if !matches!(taken, Err(Stop::Error(_)))
+                    || !file.entries().any(|it| is_of_other_library(&it.key))
+                {
+                    taken?;
+                }
             }
         }
         used.extend((!used.iter().any(|it| std::ptr::eq(*it, file))).then_some(file));
@@ -81,7 +88,8 @@ fn add_other_keys(file: &File, configuration: &mut Configuration) {
         match (Setting::of_client(&entry.key), effect_in_client(&entry.key, &sides)) {
             (Some(setting), _) if sides.contains(&setting.side) => {}
             _ if is_of_other_library(&entry.key) => {
-                configuration.doubts.push(Doubt::in_entry(Cause::Library, entry))
+                configuration.doubts.push(Doubt::in_entry(Cause::Library, entry));
+                configuration.doubts.extend(mentions::in_entry(entry))
             }
             _ if entry.key == INTERCEPTORS && sides.contains(&Side::Consumer) => {
                 configuration.doubts.push(Doubt::in_entry(Cause::Interceptor, entry));

@@ -28,12 +28,17 @@ pub(super) fn properties<'a>(
         .iter()
         .flat_map(File::entries)
         .filter(|it| it.name.starts_with("spring.config.import"));
-    let environments = with_format(Format::Environment).map(|file| Source {
-        entries: &file.documents[0],
-        rank: Rank::Environment,
-        group: &file.label,
-        // A file that Spring imports need not be the environment too.
-        is_doubtful: imports.clone().any(|it| it.value.contains(file_name(&file.path))),
+    let environments = with_format(Format::Environment).filter_map(|file| {
+        // A file that Spring imports is not the environment, unless it has variables that only work there.
+        let is_imported =
+            imports.clone().any(|it| it.value.contains(&format!("{}[", file_name(&file.path))));
+        let source = Source {
+            entries: &file.documents[0],
+            rank: Rank::Environment,
+            group: &file.label,
+            is_doubtful: is_imported,
+        };
+        (!is_imported || file.is_spring).then_some(source)
     });
     let environment = Properties { sources: environments.collect(), values };
     let mut embedded = Vec::from_iter(with_format(Format::Embedded));

@@ -5,6 +5,7 @@ use highwater_assessment::comparison::Comparison;
 use highwater_messages::{Lang, my_app as words};
 
 use crate::change::Improvement;
+use crate::doubts::Cause;
 use crate::outcomes::{Outcome, Verdict, Verdicts};
 use crate::settings::*;
 use crate::variants::Variant;
@@ -27,12 +28,19 @@ pub(crate) fn change(
     let mut all = Vec::new();
     for (setting, value) in changes.iter().filter(|(setting, _)| by_hand.contains(setting)) {
         let (new, old) = (format!("{}={value}", setting.name), settings.values.get(setting));
-        all.push(match old.and_then(|it| it.resolved.as_ref()).map(|it| &it.source.place) {
+        let in_code = settings.settled.iter().find(|it| it.cause == Cause::Setting(setting));
+        match old.and_then(|it| it.resolved.as_ref()).map(|it| &it.source.place) {
             Some(place) if place.line > 0 && !settings.is_logged(setting.side) => {
-                words::change_at(lang, new, place.text(lang))
+                all.extend([
+                    words::change_at(lang, new, place.text(lang)),
+                    words::line_is_withheld(lang),
+                ]);
             }
-            _ => words::change_in_application(lang, new),
-        });
+            _ if let Some(it) = in_code => {
+                all.push(words::change_at(lang, new, it.place.text(lang)))
+            }
+            _ => all.push(words::change_in_application(lang, new)),
+        }
     }
     all.extend(
         titles(&|old, new| old != Verdict::No && new == Verdict::No)

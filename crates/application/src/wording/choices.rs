@@ -88,8 +88,12 @@ pub(crate) fn questions(variants: &Variants, lang: Lang) -> Vec<Choice> {
             let label = match &values[..] {
                 [only] if only == IGNORED => words::does_it_matter(lang, &name),
                 _ if name == CLIENT_VERSION => words::which_java_client(lang),
-                _ if label_of(&name, lang) == name => words::which_real_value(lang, &name),
-                _ => label_of(&name, lang),
+                _ if name == PROCESSING.name => words::when_processed(lang),
+                _ if name == FAILED_RECORD.name => words::what_of_failed(lang),
+                _ if name == WITH_PRODUCER => words::has_producer(lang),
+                _ if name == WITH_CONSUMER => words::has_consumer(lang),
+                _ if name == PROFILE => words::which_profile(lang),
+                _ => words::which_real_value(lang, &name),
             };
             let is_new = all.iter().all(|it| it.name != name);
             all.extend(is_new.then(|| labelled(choice(&name, label, values, None), lang)));

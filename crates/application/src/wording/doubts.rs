@@ -26,6 +26,7 @@ pub(super) fn sentence(doubt: &Doubt, lang: Lang) -> String {
             lang,
             if subject.is_empty() { words::pasted_text(lang) } else { subject.clone() },
         ),
+        Cause::OldClient => words::old_client(lang, place),
         Cause::Workers => words::may_have_workers(lang, place),
         Cause::Topic => words::topic_not_described(lang, place),
         _ if doubt.is_key => words::could_change(lang, subject, place),

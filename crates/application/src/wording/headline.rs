@@ -9,7 +9,7 @@ use crate::choices::*;
 use crate::context::Context;
 use crate::doubts::Cause;
 use crate::outcomes::Outcome::{self, Lost, NeverProcessed, ProcessedTwice, WrittenTwice};
-use crate::outcomes::Verdict;
+use crate::outcomes::{Verdict, depends_on_transactions};
 use crate::settings::*;
 use crate::variants::{Variant, Variants};
 
@@ -48,6 +48,10 @@ pub(crate) fn headline(
         all.extend(has_yes.then(|| words::loss_after_ack_not_known(lang)));
         let doubt = variants.all.iter().find_map(|it| it.doubts(outcome).next());
         all.extend(doubt.map(|it| doubts::sentence(it, lang)));
+        let is_transactional = depends_on_transactions(application, outcome);
+        all.extend(is_transactional.then(|| {
+            words::has_transactions(lang, application.settings.cite(TRANSACTIONAL_ID, lang))
+        }));
         let is_simulated = variants.questions.is_empty()
             && !has_yes
             && shown.doubts(outcome).all(|it| !it.replaces_defaults(outcome.side()));

@@ -94,13 +94,15 @@ pub(crate) fn settings(application: &Application, lang: Lang) -> Vec<ListedSetti
         )
     };
     let mentions =
-        settings.doubts.iter().filter(|it| is_listed(it.cause)).map(|it| ListedSetting {
-            name: it.subject.clone(),
-            side: None,
-            value: None,
-            status: "notSimulated",
-            source: words::not_simulated(lang, it.place.text(lang)),
-        });
+        settings.doubts.iter().chain(&settings.settled).filter(|it| is_listed(it.cause)).map(
+            |it| ListedSetting {
+                name: it.subject.clone(),
+                side: None,
+                value: None,
+                status: "notSimulated",
+                source: words::not_simulated(lang, it.place.text(lang)),
+            },
+        );
     simulated.chain(mentions).chain(others).collect()
 }
 

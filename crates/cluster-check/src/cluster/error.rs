@@ -66,6 +66,12 @@ impl Error {
         matches!(self, Error::Input(Objection::Description(it)) if matches!(it.wanted, Wanted::Within(_)))
     }
 
+    /// Whether the inputs have nothing that the readers know, and so nothing that is damaged.
+    #[must_use]
+    pub fn lacks_content(&self) -> bool {
+        matches!(self, Error::Input(Objection::Description(it)) if matches!(it.wanted, Wanted::KnownContent | Wanted::KnownFormat))
+    }
+
     pub(crate) fn locate(&mut self, texts: &[impl AsRef<str>]) -> Option<usize> {
         let Error::Input(Objection::Description(cause)) = self else { return None };
         let locate = |line: &mut usize| {

@@ -33,7 +33,8 @@ pub struct TopicDurability {
     pub in_sync: u8,
     pub min_isr: u8,
     pub is_min_isr_known: bool,
-    pub unclean: bool,
+    /// `None` if it can have either value.
+    pub unclean: Option<bool>,
 }
 
 impl Analysis {
@@ -51,7 +52,8 @@ impl Analysis {
                 in_sync: online.map(|it| it.isr.len().max(1)).fold(rf, usize::min) as u8,
                 min_isr: topic.settings.min_isr[0],
                 is_min_isr_known: topic.settings.min_isr.len() == 1,
-                unclean: topic.settings.unclean[0],
+                unclean: Some(topic.settings.unclean[0])
+                    .filter(|_| topic.settings.unclean.len() == 1),
             }
         }))
     }
