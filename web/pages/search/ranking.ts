@@ -3,7 +3,9 @@
 import type { Entry } from "./entry.ts";
 import { terms } from "./terms.ts";
 
-/** The manual is mostly about Highwater, and a query mostly about Kafka. */
+/** A tutorial or a guide leads through a task, so it comes before the details of the same subject. */
+const GUIDE_WEIGHT = 1.2;
+/** The rest of the manual is mostly about Highwater, and a query mostly about Kafka. */
 const MANUAL_WEIGHT = 0.85;
 const UNTRANSLATED_WEIGHT = 0.85;
 const CONTRIBUTOR_WEIGHT = 0.85;
@@ -41,9 +43,9 @@ function headlineScore(headline: Set<string>, matches: Match[]): number {
   return sum(shared.map(({ weight }) => weight)) * Math.sqrt(shared.length / headline.size);
 }
 
-function entryWeight({ kind, isIntroduction, isUntranslated, isForContributors }: Entry): number {
+function entryWeight({ kind, isIntroduction, isGuide, isUntranslated, isForContributors }: Entry): number {
   if (kind !== "manual") return isIntroduction ? INTRODUCTION_WEIGHT : 1;
-  return MANUAL_WEIGHT * (isUntranslated ? UNTRANSLATED_WEIGHT : 1) * (isForContributors ? CONTRIBUTOR_WEIGHT : 1);
+  return (isGuide ? GUIDE_WEIGHT : MANUAL_WEIGHT) * (isUntranslated ? UNTRANSLATED_WEIGHT : 1) * (isForContributors ? CONTRIBUTOR_WEIGHT : 1);
 }
 
 export function scoreOf(entry: Entry, entryHeadlines: Set<string>[], matches: Match[]): number {

@@ -18,6 +18,7 @@ export const SYNONYMS: Record<string, string> = {
   add: "increase, increasing, scale out, raise, raising, expand, 추가, 증설, 증가, 늘리-, 늘려-, 늘어-, 더하-, 더해-, 높이-, 높여-, 확장, 스케일 아웃, 붙이-, 붙여-, 투입",
   after: "뒤에, 후에, 이후",
   all: "every, whole, entire, 모든, 모두, 전부, 전체, 전원이",
+  application: "app, 애플리케이션, 어플리케이션, 앱",
   assignor: "assignment strategy, 할당 전략, 어사이너",
   async: "asynchronous, 비동기",
   auto: "automatic, automatically, 자동, 오토",
@@ -175,6 +176,7 @@ export const SYNONYMS: Record<string, string> = {
   skip: "miss, 스킵, 건너뛰-, 빠뜨리-, 놓치-, 놓쳐-",
   slow: "slower, 느리-, 느려-",
   snapshot: "스냅샷, 스냅숏",
+  spring: "spring boot, 스프링 부트, 스프링",
   stale: "out of sync, out-of-sync, 뒤처-, 뒤쳐-",
   start: "startup, boot, come up, comes up, 기동, 부팅, 시작",
   static: "정적, 스태틱",
@@ -207,6 +209,7 @@ export const SYNONYMS: Record<string, string> = {
 
 /** Words that differ in meaning, but that people use for each other. A query for one also finds the others, with less weight. */
 export const RELATED = [
+  "application service",
   "crash fail incident offline shutdown",
   "data event record",
   "delete remove expire",
@@ -224,6 +227,7 @@ export const RELATED = [
   "parallel thread",
   "pause stop",
   "replica replication rf",
+  "restart shutdown",
   "s3 tiered",
   "send write",
 ];

@@ -27,11 +27,11 @@ export function enableSearch(root: URL): void {
     }
   }
 
-  const item = ({ entry: { kind, address, title, page }, excerpt }: Result) => element(
+  const item = ({ entry: { kind, address, title, page, hasSharedTitle }, excerpt }: Result) => element(
     "li",
     {},
-    element("a", { href: new URL(address, root).href }, title),
-    element("small", {}, [messages[kind], page].filter(Boolean).join(" · ")),
+    element("a", { href: new URL(address, root).href }, hasSharedTitle ? `${page}: ${title}` : title),
+    element("small", {}, [messages[kind], !hasSharedTitle && page].filter(Boolean).join(" · ")),
     element("span", {}, excerpt),
   );
 

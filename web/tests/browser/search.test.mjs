@@ -19,10 +19,11 @@ function nameOf({ entry: { kind, address } }) {
 
 const found = (lang, query) => indexes[lang].search(query).map(nameOf);
 
-// The fitting results in both files are model-labelled.
+// The fitting results in these files are model-labelled.
 for (const { file, count, koreanCount, required } of [
   { file: "queries", count: 40, koreanCount: 20, required: 38 },
   { file: "questions", count: 80, koreanCount: 53, required: 72 },
+  { file: "tasks", count: 20, koreanCount: 4, required: 19 },
 ]) {
   test(`at least ${required} of the ${count} ${file} have a fitting result among the first three`, (t) => {
     const queries = JSON.parse(readFileSync(new URL(`search/${file}.json`, import.meta.url), "utf8"));
@@ -37,10 +38,25 @@ for (const { file, count, koreanCount, required } of [
 test("an untranslated page and a page for contributors rank below an equal page", async () => {
   const entries = JSON.parse(readFileSync(join(DIST, "search/ko.json"), "utf8"));
   const equalPages = ["lab", "cli", "tutorial"].map((name) => (
-    { ...entries.find(({ address }) => address === `docs/ko/${name}.html`), title: "KRaft", text: "" }
+    { ...entries.find(({ address }) => address === `docs/ko/${name}.html`), title: "KRaft", text: "", keywords: "", isGuide: false }
   ));
   const index = await loadIndex(`data:application/json,${encodeURIComponent(JSON.stringify(equalPages))}`);
   assert.deepEqual(index.search("KRaft").map(nameOf), ["docs/tutorial", "docs/cli", "docs/lab"]);
+});
+
+test("a question for a task finds its guide first, and sections with one title are told apart", () => {
+  for (const [query, guide] of [
+    ["can I restart a broker safely", "docs/check-restart"],
+    ["is it safe to restart a broker", "docs/check-restart"],
+    ["spring boot lose messages", "docs/my-application"],
+  ]) {
+    assert.equal(found("en", query)[0], guide, query);
+  }
+  for (const lang of ["en", "ko"]) {
+    const sections = JSON.parse(readFileSync(join(DIST, `search/${lang}.json`), "utf8")).filter(({ page }) => page);
+    const shared = [...Map.groupBy(sections, ({ title }) => title).values()].filter((group) => group.length > 1).flat();
+    assert.ok(shared.length > 10 && shared.every(({ hasSharedTitle }) => hasSharedTitle), lang);
+  }
 });
 
 test("a value with an underscore and a related word are found", () => {

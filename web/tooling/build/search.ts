@@ -8,6 +8,7 @@ import { type HTMLElement, parse } from "node-html-parser";
 import type { Entry } from "../../pages/search/entry.ts";
 import type { Lang } from "../../publish/share/subject.ts";
 import { data } from "./data.ts";
+import { GUIDE_QUESTIONS } from "./guide-questions.ts";
 import { learnPages } from "./learn.ts";
 import { MOVED_PAGES } from "./moved-pages.ts";
 import { read, staging, write } from "./site.ts";
@@ -51,17 +52,25 @@ function terms(page: HTMLElement, address: string): Entry[] {
   }));
 }
 
+/** Marks the headings that several pages have, whose results would look alike. */
+function markSharedTitles(sections: Entry[]): Entry[] {
+  const isShared = (entry: Entry) => sections.some((other) => other !== entry && other.title === entry.title);
+  return sections.map((entry) => (entry.page && isShared(entry) ? { ...entry, hasSharedTitle: true } : entry));
+}
+
 function manualSections(address: string, lang: Lang): Entry[] {
   const article = readPage(address).querySelector("article");
   const title = textOf(article?.querySelector("h1"));
+  const name = basename(address, ".html");
   const flags = {
     ...(article?.getAttribute("lang") !== lang && { isUntranslated: true }),
-    ...(CONTRIBUTOR_PAGES.includes(basename(address, ".html")) && { isForContributors: true }),
+    ...(CONTRIBUTOR_PAGES.includes(name) && { isForContributors: true }),
   };
+  const keywords = Object.hasOwn(GUIDE_QUESTIONS, name) && GUIDE_QUESTIONS[name][lang].replaceAll(" | ", "\n");
   const entries: Entry[] = [];
   for (const child of article?.children ?? []) {
     const empty = { kind: "manual", summary: "", keywords: "", text: "", ...flags } as const;
-    if (child.matches("h1")) entries.push({ ...empty, address, title });
+    if (child.matches("h1")) entries.push({ ...empty, address, title, ...(keywords && { isGuide: true, keywords }) });
     else if (child.matches("h2, h3")) entries.push({ ...empty, address: `${address}#${child.id}`, title: textOf(child), page: title });
     // The contributors' pages are found by their headings, so that readers don't download their text.
     else if (!flags.isForContributors) entries[entries.length - 1].text += `${lines(child).join("\n")}\n`;
@@ -87,7 +96,7 @@ function entries(lang: Lang): Entry[] {
     ...terms(learn[0].page, learn[0].address),
     ...learn.flatMap(({ page, address }) => chapters(page, address)),
     ...chapters(readPage(`${lang}/myths.html`), `${lang}/myths.html`),
-    ...pages.flatMap((name) => manualSections(`${manual}/${name}`, lang)),
+    ...markSharedTitles(pages.flatMap((name) => manualSections(`${manual}/${name}`, lang))),
   ];
 }
 
