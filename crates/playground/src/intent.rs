@@ -118,8 +118,12 @@ pub enum Intent {
     Stress(StressChange),
     /// The stress test's incident with this number, at a position of the settings.
     Incident(u32, Position),
-    /// The grid's history under these settings.
+    /// The grid's history under the settings of a cell or a remedy. The user's own stay as they are.
     Watch(highwater_scenario::Settings),
+    /// Return from a cell or a remedy to the user's own settings.
+    StopWatching,
+    /// Make the settings of that cell or remedy the user's own.
+    UseWatchedSettings,
     /// Show more or less.
     SetDetail(Detail),
     /// Show the cause of the result in place of the pictures.
@@ -277,6 +281,7 @@ impl Intent {
                 | Intent::WatchBoth(_)
                 | Intent::Challenge(_)
                 | Intent::ChangeCluster(_)
+                | Intent::StopWatching
                 | Intent::Undo
                 | Intent::Redo
                 | Intent::ReferenceFailure(_)

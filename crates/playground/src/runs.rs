@@ -11,7 +11,7 @@ use highwater_protocol::lag::Millis;
 use highwater_scenario::Timeline;
 use highwater_storyboard::Storyboard;
 use highwater_storyboard::moments::{Moment, reading_time};
-use highwater_storyboard::runs::{Before, SavedResult};
+use highwater_storyboard::runs::Before;
 
 use crate::milestones::{self, Milestone};
 use crate::playback::Stop;
@@ -68,8 +68,9 @@ impl Runs {
         self.find_milestones();
     }
 
-    pub(crate) fn restore_result(&mut self, saved: SavedResult) {
-        self.storyboard.restore_result(saved);
+    /// Takes back the part of the present run that was left out while it was judged.
+    pub(crate) fn continue_as(&mut self, longer: Timeline) {
+        self.storyboard.record(|now| now.continue_as(longer));
         self.find_milestones();
     }
 

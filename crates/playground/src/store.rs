@@ -12,6 +12,7 @@ mod derived;
 mod failures;
 mod grid;
 mod intents;
+mod link;
 mod live;
 mod moments;
 mod neighbours;
@@ -31,6 +32,7 @@ mod stepping;
 mod stress;
 mod undo;
 mod visited;
+mod watching;
 
 use std::rc::Rc;
 
@@ -44,7 +46,7 @@ use highwater_scenario::Settings;
 use highwater_scenario::Timeline;
 use highwater_scenario::budget::Exhaustion;
 use highwater_scenario::failures::HEALTHY;
-use highwater_scenario::link::{self, Link, Note};
+use highwater_scenario::link::{FREE_PLAY, Link, Note, View};
 use highwater_scenario::model::Scenario;
 use highwater_scenario::settings::Setting;
 pub use highwater_storyboard::Which;
@@ -54,7 +56,7 @@ use crate::glossary::Term;
 use crate::intent::{Menu, Panel, Partitions, StepMode};
 use crate::playback::{Motion, Playback};
 use crate::runs::Runs;
-use crate::steps::{Step, first_link};
+use crate::steps::first_link;
 pub use asking::{COMPARE, Inquiry, Slot, Wanted};
 pub use cells::Cells;
 pub use choices::{Choices, Source};
@@ -132,20 +134,16 @@ pub struct Store {
     last_set: Option<Setting>,
     /// The gain and the cost before the last change, if two runs were shown then.
     earlier_lines: Option<[ResultLine; 2]>,
-    /// Whether Why? takes the place of the pictures.
-    shows_cause: bool,
     /// The term whose definition is shown.
     pub term: Option<Term>,
     /// Whether the user has asked what to set.
     wants_advice: bool,
-    /// Whether the user has asked what would have prevented the harm.
-    wants_prevention: bool,
     /// The offset that the detailed view is scrolled to.
     pub pan: Option<u32>,
 
     position: usize,
-    /// Whether the result was asked for. It can have the same position as another moment.
-    is_at_result: bool,
+    /// What was asked for at this position. The result can have the same position as another moment.
+    view: View,
     clock: Playback,
     is_playing: bool,
     /// An index into the speeds.
@@ -209,7 +207,7 @@ impl Store {
         if is_first_screen {
             link = first_link();
         }
-        let opened = opening::open(&link, file.as_deref());
+        let opened = opening::open(&link, file.as_deref(), options.embed);
         let mut store = Store {
             lang,
             motion,
@@ -229,13 +227,11 @@ impl Store {
             invalid_text: None,
             last_set: None,
             earlier_lines: None,
-            shows_cause: false,
             term: None,
             wants_advice: false,
-            wants_prevention: false,
             pan: None,
             position: 0,
-            is_at_result: false,
+            view: View::Moment,
             clock: Playback::default(),
             is_playing: false,
             speed: SPEED_NORMAL,
@@ -259,11 +255,10 @@ impl Store {
             undo_stack: undo::UndoStack::default(),
             replaced: None,
         };
-        store.take_pin(&link);
+        store.take_pin(&opened.link);
         store.derive();
         store.look_over(&link);
-        store.start_at(opened.at);
-        store.resume_step(&link);
+        store.resume(&opened.link, opened.position);
         if is_first_screen {
             store.start_first_screen(screen);
         }
@@ -305,9 +300,7 @@ impl Store {
             return failure.title(self.lang);
         }
         match self.lang.pick(title.korean(), title.english()) {
-            _ if *self.choices.scenario.slug() == *link::FREE_PLAY => {
-                Label::FreePlay.text(self.lang)
-            }
+            _ if *self.choices.scenario.slug() == *FREE_PLAY => Label::FreePlay.text(self.lang),
             "" => Label::Untitled.text(self.lang),
             title => title,
         }
@@ -354,27 +347,5 @@ impl Store {
     #[must_use]
     pub fn micros(&self) -> u64 {
         self.clock.micros()
-    }
-
-    /// The link to what is shown.
-    #[must_use]
-    pub fn link(&self) -> Link {
-        let (slug, text) = match &self.choices.source {
-            Source::Library(slug) => (&**slug, None),
-            Source::FreePlay => (link::FREE_PLAY, None),
-            Source::OwnText => (link::OWN_TEXT, Some(Rc::clone(&self.choices.text))),
-        };
-        Link {
-            text,
-            before: self.before_setup().map(|it| it.written_beside(&self.choices.scenario)),
-            pinned: self.pinned.as_ref().map(|pinned| pinned.column().written()),
-            shown: self.choices.site,
-            step: self.shown_step().map(Step::number),
-            partition: self.opened.map(|opened| match opened {
-                Partitions::All => opening::ALL_PARTITIONS.into(),
-                Partitions::One(id) => self.runs.now.last().config().partition_name(id).into(),
-            }),
-            ..Link::to(slug, &self.runs.now, self.position)
-        }
     }
 }

@@ -71,7 +71,7 @@ fn offer(store: &mut Store) -> String {
     match store.offer() {
         Offer::Step(step) => format!("{step:?}"),
         Offer::Failure(failure) => failure.id.name.to_owned(),
-        Offer::Settings(_, name) => name,
+        Offer::Settings(_, name) | Offer::Remedy(_, name) => name,
         Offer::BreakIt | Offer::RunOn | Offer::SyncedOffsets | Offer::Prevention => String::new(),
     }
 }

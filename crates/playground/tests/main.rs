@@ -28,12 +28,14 @@ mod results;
 mod scripts;
 mod sequences;
 mod status;
+mod stored;
 mod stress;
 mod subjects;
 mod tradeoffs;
 mod unclean;
 mod visited;
 mod warnings;
+mod watching;
 
 #[global_allocator]
 static ALLOCATOR: mimalloc::MiMalloc = mimalloc::MiMalloc;

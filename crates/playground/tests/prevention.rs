@@ -11,12 +11,17 @@ use highwater_scenario::library;
 use crate::intents::open;
 use crate::scripts::{own_text, result};
 
+pub(crate) fn remedy(store: &Store) -> String {
+    store.remedy_lines().unwrap().map(|line| line.sentence()).join(" ")
+}
+
 /// Asks the question if the result offers it, and plays the worker's part.
 fn ask(store: &mut Store) -> Option<String> {
     store.apply(Intent::ToResult);
     if !matches!(store.offer(), Offer::Prevention) {
         return None;
     }
+    let had = result(store);
     store.apply(Intent::AskForPrevention);
     while matches!(store.offer(), Offer::Prevention) {
         let requests = store.next_runs();
@@ -24,7 +29,8 @@ fn ask(store: &mut Store) -> Option<String> {
         let response = requests.iter().map(|request| request.assess()).collect();
         store.cells.receive(requests, response);
     }
-    Some(result(store).trim_end_matches([' ', '.']).to_owned())
+    assert_eq!(result(store), had, "the result stays");
+    Some(remedy(store).trim_end_matches([' ', '.']).to_owned())
 }
 
 #[test]
@@ -38,11 +44,11 @@ fn the_answers_for_the_library_and_the_failures() {
         let mut store = open(&link, []);
         let Some(answer) = ask(&mut store) else { continue };
         writeln!(text, "{link}\n  {answer}").unwrap();
-        let Offer::Settings(settings, _) = store.offer() else { continue };
+        let Offer::Remedy(settings, _) = store.offer() else { continue };
         if !answer.starts_with("With ") {
             continue;
         }
-        store.apply(Intent::Try(*settings));
+        store.apply(Intent::Watch(*settings));
         let comparison = store.result().unwrap().comparison().unwrap();
         assert!(!comparison.now.harms_records() && !comparison.gains().is_empty(), "{link}");
         assert_eq!(

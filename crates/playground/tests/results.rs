@@ -16,6 +16,7 @@ use highwater_scenario::failures::Failure;
 use highwater_scenario::own_cluster::{ClusterChange as Change, Load, SiteLayout};
 
 use crate::intents::{crash, fill_cells, open, result, set};
+use crate::prevention::remedy;
 
 const THREE_ZONES: Change = Change::Sites(SiteLayout::Three);
 
@@ -64,7 +65,7 @@ fn story(mut store: Store) -> String {
     if matches!(store.offer(), Offer::Prevention) {
         store.apply(Intent::AskForPrevention);
         fill_cells(&mut store);
-        writeln!(text, "  {}", result(&store)).unwrap();
+        writeln!(text, "  {}", remedy(&store)).unwrap();
     }
     text
 }

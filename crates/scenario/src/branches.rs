@@ -72,6 +72,8 @@ struct Branch {
     end: Option<usize>,
     /// Which of all actions was the last in it; see [`Branches::actions`].
     last: usize,
+    /// Its `end` and its `last` before anything made it longer.
+    at_rest: (Option<usize>, usize),
 }
 
 /// Every branch, by number, and what was done in them.
@@ -86,7 +88,7 @@ pub(crate) struct Branches {
 impl Branches {
     /// The scenario itself, which ends at this position.
     pub(crate) fn new(end: usize) -> Branches {
-        let all = vec![Branch { origin: None, end: Some(end), last: 0 }];
+        let all = vec![Branch { origin: None, end: Some(end), last: 0, at_rest: (Some(end), 0) }];
         Branches { all, actions: Vec::new() }
     }
 
@@ -113,7 +115,8 @@ impl Branches {
             before = self.actions[before - 1].1;
         }
         self.actions.push((action, before));
-        self.all.push(Branch { origin: Some(origin), end, last: self.actions.len() });
+        let last = self.actions.len();
+        self.all.push(Branch { origin: Some(origin), end, last, at_rest: (end, last) });
         BranchId(self.all.len() - 1)
     }
 
@@ -122,6 +125,17 @@ impl Branches {
         let branch = &mut self.all[id.0];
         self.actions.push((action, branch.last));
         (branch.end, branch.last) = (Some(end), self.actions.len());
+    }
+
+    /// The position at which a branch came to rest, unless it was left before that.
+    pub(crate) fn rest(&self, id: BranchId) -> Option<usize> {
+        self.all[id.0].at_rest.0
+    }
+
+    /// Forgets that a branch was made longer.
+    pub(crate) fn shorten(&mut self, id: BranchId) {
+        let branch = &mut self.all[id.0];
+        (branch.end, branch.last) = branch.at_rest;
     }
 
     /// What was done since the scenario itself to make a branch, in order.

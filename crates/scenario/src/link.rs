@@ -21,6 +21,7 @@
 mod actions;
 #[doc(hidden)]
 pub mod compression;
+mod page;
 mod percent;
 mod settings;
 mod steps;
@@ -34,6 +35,8 @@ use highwater_engine::start::ConfigError;
 use percent::{decoded, encoded};
 
 pub use actions::{USER_ACTIONS_MAX, repeat};
+#[doc(hidden)]
+pub use page::{Page, View};
 
 use crate::model::Scenario;
 use crate::settings::Setting;
@@ -73,6 +76,8 @@ pub struct Link {
     pub at: Option<Place>,
     /// The name of the partition that is open, or `all`.
     pub partition: Option<Rc<str>>,
+    /// What else the playground shows.
+    pub page: Page,
     /// What was not taken as it stands; nothing in a link that is to be written.
     pub notes: Vec<Note>,
 }
@@ -132,10 +137,18 @@ impl Link {
         }
     }
 
-    /// Whether two links differ only in the place and the partition that they show.
+    /// Whether two links differ only in where they look at their runs.
     #[must_use]
     pub fn has_run_of(&self, other: &Link) -> bool {
-        Link { at: other.at, partition: other.partition.clone(), ..self.clone() } == *other
+        let runs =
+            |it: &Link| Link { at: None, partition: None, page: it.page.of_runs(), ..it.clone() };
+        runs(self) == runs(other)
+    }
+
+    /// The link that plays the same runs from their start to their result.
+    #[must_use]
+    pub fn at_start(self) -> Link {
+        Link { at: None, page: Page { view: None, is_running: false, ..self.page }, ..self }
     }
 
     /// Reads a link's part behind `#`.
@@ -193,7 +206,7 @@ impl Link {
                 return Place::parse(value).is_some();
             }
             "partition" if self.partition.is_none() => self.partition = Some(value.into()),
-            _ => return self.settings.take(key, value),
+            _ => return self.page.take(key, value) || self.settings.take(key, value),
         }
         true
     }
@@ -214,7 +227,7 @@ impl Link {
     fn write_with(&self, text: Option<&str>) -> String {
         let mut pairs = self.settings.pairs();
         for (key, setup) in [("before", &self.before), ("pin", &self.pinned)] {
-            pairs.extend(setup.as_ref().map(|setup| (key, setup.write().replace('&', ","))));
+            pairs.extend(setup.as_ref().map(|setup| (key, setup.write_in_link())));
         }
         pairs.extend(self.shown.map(|it| ("show", it.name().to_owned())));
         pairs.extend(self.step.map(|number| ("step", number.to_string())));
@@ -223,6 +236,7 @@ impl Link {
             pairs.push(("do", encoded(&self.actions)));
         }
         pairs.extend(self.partition.as_deref().map(|name| ("partition", encoded(name))));
+        pairs.extend(self.page.pairs());
         pairs.extend(self.at.map(|at| ("at", at.to_string())));
         if pairs.is_empty() {
             return self.slug.clone();
@@ -272,8 +286,12 @@ impl Link {
                 || before.cluster.is_some() && !timeline.model().has_changeable_cluster()
                 || cannot_start(before)
         };
-        let unfit =
-            [("before", self.before.take_if(is_unfit)), ("pin", self.pinned.take_if(cannot_start))];
+        let unfit = [
+            ("before", self.before.take_if(is_unfit)),
+            ("previous", self.page.previous.take_if(is_unfit)),
+            ("pin", self.pinned.take_if(cannot_start)),
+            ("own", self.page.own.take_if(cannot_start)),
+        ];
         for (key, setup) in unfit {
             self.notes.extend(setup.map(|it| Note::left_out(&format!("{key}={}", it.write()))));
         }

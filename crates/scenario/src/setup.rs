@@ -105,6 +105,11 @@ impl WrittenSetup {
         Vec::from_iter(parts).join("&")
     }
 
+    /// The same as one value of a link.
+    pub(crate) fn write_in_link(&self) -> String {
+        self.write().replace('&', ",")
+    }
+
     /// The setup that this means beside a scenario.
     #[must_use]
     pub fn beside(&self, scenario: &Rc<Scenario>) -> Setup {

@@ -71,7 +71,7 @@ impl Before {
         let Setup { scenario, settings } = self.setup.playing(script);
         let play = if self.needs_frames() { Timeline::run } else { Timeline::run_to_end };
         let run = play(scenario, settings).ok()?;
-        Some(PlayedBefore { choice: self, script: Rc::clone(script), run })
+        Some(PlayedBefore { choice: self, script: Rc::clone(script), run, longer: None })
     }
 }
 
@@ -81,6 +81,8 @@ struct PlayedBefore {
     /// The scenario whose script the run has played.
     script: Rc<Scenario>,
     run: Timeline,
+    /// The same run as far as it was recorded earlier, so that it need not be played that far again.
+    longer: Option<Box<Timeline>>,
 }
 
 impl PlayedBefore {
@@ -96,19 +98,10 @@ pub struct Storyboard {
     before: Option<PlayedBefore>,
     change: Option<Rc<Change>>,
     result: Option<Rc<RunResult>>,
-    /// How far the runs were recorded when they were judged.
-    judged_until: Millis,
     /// The moments of the result, which are computed on first use.
     moments: OnceCell<Moments>,
     /// The same for the focus of the pictures.
     focus: OnceCell<Focus>,
-}
-
-/// A result for undo. That of a live run depends on how far the run was recorded, which a replay does not know.
-pub struct SavedResult {
-    change: Option<Rc<Change>>,
-    result: Rc<RunResult>,
-    judged_until: Millis,
 }
 
 impl Storyboard {
@@ -118,7 +111,6 @@ impl Storyboard {
             before: None,
             change: None,
             result: None,
-            judged_until: 0,
             moments: OnceCell::new(),
             focus: OnceCell::new(),
         }
@@ -138,7 +130,8 @@ impl Storyboard {
 
     /// Takes that run, once it has been played.
     pub fn supply_before(&mut self, choice: Before, run: Timeline) {
-        self.before = Some(PlayedBefore { choice, script: Rc::clone(self.now.model()), run });
+        let script = Rc::clone(self.now.model());
+        self.before = Some(PlayedBefore { choice, script, run, longer: None });
     }
 
     /// A run with its result, alone or beside the same script in another setup.
@@ -176,32 +169,17 @@ impl Storyboard {
         if (needs_result || ends_alike) && self.result.is_none() {
             self.result = RunResult::of(&self.now).map(Rc::new);
         }
-        self.judged_until = self.now.last().now();
-    }
-
-    pub fn save_result(&self) -> Option<SavedResult> {
-        Some(SavedResult {
-            change: self.change.clone(),
-            result: self.result.clone()?,
-            judged_until: self.judged_until,
-        })
-    }
-
-    /// Restores a result that was saved from the same runs.
-    pub fn restore_result(&mut self, saved: SavedResult) {
-        if saved.judged_until != self.judged_until {
-            (self.change, self.result) = (saved.change, Some(saved.result));
-            self.extend_until(saved.judged_until);
-            self.judged_until = saved.judged_until;
-            (self.moments, self.focus) = Default::default();
-        }
     }
 
     fn play_before(&mut self, wanted: Option<Before>) {
         let scenario = self.now.model();
         let is_wanted =
             |known: &PlayedBefore| wanted.as_ref().is_some_and(|it| known.is(it, scenario));
-        let known = self.before.take().filter(is_wanted);
+        let mut known = self.before.take().filter(is_wanted);
+        // A result must not depend on how long the run before was watched, or on the runs that it was compared with.
+        if let Some(known) = &mut known {
+            known.longer = known.run.shorten_to_rest().map(Box::new).or(known.longer.take());
+        }
         self.before = known
             .or_else(|| wanted.filter(|before| before.differs_from(&self.now))?.play(scenario));
     }
@@ -230,9 +208,18 @@ impl Storyboard {
 
     /// Records live runs up to a time. Their result stays as it is.
     pub fn extend_until(&mut self, time: Millis) {
-        self.now.extend_until(time);
+        self.record(|now| now.extend_until(time));
+    }
+
+    /// Records more of the present run, and as much of the run before. Their result and its moments stay as they are.
+    pub fn record(&mut self, extend: impl FnOnce(&mut Timeline)) {
+        let _ = self.moments();
+        extend(&mut self.now);
         let is_drawn = self.drawn_before().is_some();
         if let Some(before) = self.before.as_mut().filter(|_| is_drawn) {
+            if let Some(longer) = before.longer.take() {
+                before.run.continue_as(*longer);
+            }
             before.run.extend_until(self.now.last().now());
         }
     }

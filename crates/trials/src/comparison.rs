@@ -139,7 +139,8 @@ impl<'a> Column<'a> {
     #[must_use]
     pub fn setup(self) -> Setup {
         let scenario = &self.healthy().scenario;
-        let settings = self.healthy().with_acks(self.settings);
+        // A link leaves out the settings that the cluster has anyway, and must open with the same headings.
+        let settings = self.healthy().with_acks(self.healthy().settings(&self.settings));
         let mut script = scenario.script().iter();
         let scripted =
             script.find_map(|it| Some(it.action.command()?.traffic_plan()?.traffic.acks));

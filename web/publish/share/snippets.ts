@@ -41,7 +41,7 @@ const fragmentOf = (run: SharedRun, atMoment: boolean) => (atMoment ? run.fragme
 /** The address of a page with the subject. `framed` leaves out what doesn't fit into a frame. */
 export function link(target: Target, framed = false): string {
   const { subject, base, atMoment } = target;
-  if (subject.kind === "run") return `${base}?${framed ? "embed=1&" : ""}lang=${subject.lang}#${fragmentOf(subject, atMoment)}`;
+  if (subject.kind === "run") return `${base}?${framed ? `embed=1&lang=${subject.lang}` : `lang=${subject.lang}${subject.query}`}#${fragmentOf(subject, atMoment)}`;
   const { slug, compressed, lang } = subject;
   const state = figureState(target);
   const hasOwnPage = slug && target.hasLibrary;

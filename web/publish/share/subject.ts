@@ -37,8 +37,14 @@ export interface SharedRun extends Common {
   /** The run with the user's actions, unless they can't be written as text. */
   text?: string;
   position: number;
+  /** The result can have the same position as a moment. */
+  isAtResult: boolean;
+  /** Whether the user has opened the one row of each partition into its replicas, or closed them into one. */
+  hasToggledReplicas: boolean;
   /** The diagrams of Why? for Mermaid, if the run has a result. */
   sequence?: string;
+  /** What its link adds to the query, such as `&details=1`. */
+  query: string;
   /** The part of its link after `#`. */
   fragment: string;
   /** The same without the position. */

@@ -122,7 +122,7 @@ test("on a phone, a library scenario opens on its caption and leads to what woul
   await reader.assertInView(page, ["shown-title", "side-2", "now", "play"], "the first screen");
   await page.locator(".moments button").last().tap();
   await page.getByTestId("prevent").tap();
-  await shows(page, "result", /With min.insync.replicas=2: no record is lost.*In other failures/);
+  await shows(page, "remedy", /With min.insync.replicas=2: no record is lost.*In other failures/);
   await page.getByTestId("try-settings").tap();
   await shows(page, "before-heading", "min.insync.replicas=1");
   await page.getByTestId("side-2").and(page.locator("[aria-pressed=true]")).waitFor();

@@ -102,6 +102,7 @@ test("a few presses from arrival lose a record, explain it and cure it", async (
   await shows(page, "advice", /replication.factor=3 would have lost nothing.*more storage \(3×.*this failure only/);
   await click(page, "why-lost");
   await page.getByTestId("answer").locator(".chain, .fate").first().waitFor();
+  await click(page, "use-watched");
   await page.getByTestId("rf").fill("3");
   assert.equal(await text(page, "score-lost"), "0");
   await shows(page, "heading", "replication.factor=3");

@@ -134,9 +134,11 @@ test("the stress test equals `highwater stress`, and its incidents open", { time
   }
   const [first, second] = positions.find((it) => it.rf === 2).lossIncidents;
   await click(page, "stress-2-1");
-  assert.deepEqual([await text(page, "title"), await page.getByTestId("rf").inputValue()], [`Incident ${first}`, "2"]);
+  assert.deepEqual([await text(page, "title"), await page.getByTestId("rf").inputValue()], [`Incident ${first}`, "3"]);
+  await shows(page, "rf-now", "2");
   await reader.toEnd(page);
   assert.ok(Number(await text(page, "score-lost")) > 0);
+  await click(page, "use-watched");
   await page.getByTestId("incident").selectOption(String(second));
   assert.equal(await text(page, "title"), `Incident ${second}`);
 });

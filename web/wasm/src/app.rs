@@ -123,9 +123,10 @@ impl Component for App {
             store.panel.get_or_insert(Panel::Settings);
         }
         let on = ctx.link().callback(RootMessage::Intent);
+        let document = effects::DocumentState::default();
         let mut app = App {
-            document: effects::DocumentState::default(),
-            _listeners: effects::Listeners::new(&on),
+            _listeners: effects::Listeners::new(&on, &document),
+            document,
             onkeydown: ctx.link().callback(RootMessage::Key),
             on,
             wanted: None,

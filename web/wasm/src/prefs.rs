@@ -68,10 +68,35 @@ pub fn fragment_of(address: &str) -> String {
 /// The value of a key in the query of the address.
 #[must_use]
 pub fn query(key: &str) -> Option<String> {
-    let search = web_sys::window()?.location().search().ok()?;
+    let search = whole_query();
     let pairs = search.trim_start_matches('?').split('&').filter_map(|pair| pair.split_once('='));
     let value = pairs.filter(|(name, _)| *name == key).map(|(_, value)| value).next()?;
     Some(value.to_owned())
+}
+
+/// The query of the address, with its `?`.
+pub(crate) fn whole_query() -> String {
+    web_sys::window().and_then(|window| window.location().search().ok()).unwrap_or_default()
+}
+
+/// Replaces the query of the present entry.
+pub(crate) fn replace_query(query: &str) {
+    let state = history().and_then(|history| history.state().ok()).unwrap_or_default();
+    let address = href();
+    let page = address.split(['?', '#']).next().unwrap_or_default();
+    let hash = address.find('#').map_or("", |start| &address[start..]);
+    replace(&state, &[page, query, hash].concat());
+}
+
+/// Removes some keys from the query of the present entry, and adds a pair.
+pub(crate) fn change_query(removed: &[&str], added: Option<(&str, &str)>) {
+    let query = whole_query();
+    let is_kept = |pair: &&str| {
+        pair.split('=').next().is_some_and(|key| !key.is_empty() && !removed.contains(&key))
+    };
+    let kept = query.trim_start_matches('?').split('&').filter(is_kept).map(str::to_owned);
+    let pairs = Vec::from_iter(kept.chain(added.map(|(key, value)| [key, "=", value].concat())));
+    replace_query(&if pairs.is_empty() { String::new() } else { ["?", &pairs.join("&")].concat() });
 }
 
 /// An entry of the browser's history.

@@ -87,6 +87,9 @@ impl Store {
             self.go_to(position);
             if let Some(before) = before {
                 self.act_on_before(before);
+            } else if self.runs.result().is_some() {
+                // After a failover the result stays, and has to cover what follows from this action.
+                self.replay_as_script();
             }
         }
         self.is_playing &= result.is_ok();

@@ -53,8 +53,8 @@ pub struct Choices {
     pub is_finding: bool,
     /// Whether the user is breaking the cluster or letting it run on, and has not asked for the result.
     pub is_made_by_hand: bool,
-    /// The user's settings, while a finding is played under the generation that stands for their release.
-    pub searched_from: Option<Settings>,
+    /// The user's settings, while the run has others: those of a cell or a remedy, or the generation of a finding.
+    pub own_settings: Option<Settings>,
 }
 
 /// The scenario, if it describes a user's own cluster.
@@ -62,9 +62,11 @@ pub(super) fn own_cluster(scenario: &Rc<Scenario>) -> Option<Rc<Scenario>> {
     scenario.is_own_cluster().then(|| Rc::clone(scenario))
 }
 
-/// A text that gives its brokers ids describes the user's cluster too. The failures would otherwise name other brokers.
-fn with_own_ids(run: &Timeline) -> Option<Rc<Scenario>> {
-    (*run.last().node_ids() != NodeIds::default()).then(|| Rc::new(run.model().as_own_cluster()))
+/// The user's cluster, if a run's text describes it. One that gives its brokers ids does so too, since the failures would
+/// otherwise name other brokers.
+pub(super) fn implied_cluster(run: &Timeline) -> Option<Rc<Scenario>> {
+    let has_own_ids = *run.last().node_ids() != NodeIds::default();
+    own_cluster(run.model()).or_else(|| has_own_ids.then(|| Rc::new(run.model().as_own_cluster())))
 }
 
 /// The settings of a run without `fast.forward`, which only a link sets.
@@ -85,10 +87,10 @@ impl Choices {
             branch: run.selected(),
             before: None,
             site: None,
-            cluster: own_cluster(run.model()).or_else(|| with_own_ids(run)),
+            cluster: implied_cluster(run),
             is_finding: false,
             is_made_by_hand: false,
-            searched_from: None,
+            own_settings: None,
         }
     }
 
@@ -179,6 +181,7 @@ impl Choices {
     /// Without a second run, a sentence compares the run with the usual settings.
     pub(super) fn or_beside_usual(self) -> Choices {
         let usual = Before { setup: self.setup().with(self.usual_settings()), drawn: Drawn::Never };
-        Choices { before: Some(self.before.clone().unwrap_or(usual)), ..self }
+        let usual = (!self.is_made_by_hand).then_some(usual);
+        Choices { before: self.before.clone().or(usual), ..self }
     }
 }

@@ -48,6 +48,11 @@ impl Store {
     /// Applies the user's actions to the run before as well. They become part of the script, which both runs play.
     pub(super) fn act_on_before(&mut self, before: Setup) {
         self.choices.before = Some(Before::drawn(before));
+        self.replay_as_script();
+    }
+
+    /// Shows the present moment of a script that has the user's actions, and a minute after the last of them.
+    pub(super) fn replay_as_script(&mut self) {
         let Some(choices) = self.with_actions_in_script() else {
             self.choices.before = None;
             return self.notice = Some(Notice::Text(Text::NoHistory));

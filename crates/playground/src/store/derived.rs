@@ -8,6 +8,7 @@ use highwater_assessment::assessment::Assessment;
 use highwater_diagram::diagram::Subject;
 use highwater_protocol::lag::Millis;
 use highwater_scenario::failures::{Failure, HEALTHY};
+use highwater_scenario::link::View;
 use highwater_scenario::model::Scenario;
 use highwater_scenario::{Settings, history};
 use highwater_storyboard::faults::has_fault;
@@ -154,11 +155,15 @@ impl Store {
     }
 
     /// Computes everything that follows from the choices, whose run the store already has. Actions that were just done
-    /// to that run become part of the choices.
+    /// to that run become part of the choices. A run is judged as a link or a figure plays it, however long it was watched.
     pub(super) fn derive(&mut self) {
+        let longer = self.runs.now.shorten_to_rest();
         self.choices.follow(self.runs.now());
         self.choices.site.take_if(|_| self.runs.now().pair().is_none());
         self.derived = Derived::new(&self.choices, &mut self.runs, &self.derived);
+        if let Some(longer) = longer {
+            self.runs.continue_as(longer);
+        }
         self.show_derived();
     }
 
@@ -197,7 +202,9 @@ impl Store {
         self.cells.keep_only(texts.chain([&self.derived.grid.text]).cloned());
         self.run += 1;
         (self.invalid_text, self.inquiry.is_old, self.wants_advice) = (None, true, false);
-        self.wants_prevention = false;
+        if self.view == View::Remedy {
+            self.view = View::Result;
+        }
         self.position = self.position.min(self.runs.now().len());
         self.clock = Playback::at(self.runs.now().time_at(self.position));
         self.update_least_height();

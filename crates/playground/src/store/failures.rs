@@ -7,7 +7,8 @@ use highwater_assessment::assessment::Assessment;
 use highwater_messages::{Lang, tradeoffs as words};
 use highwater_scenario::failures::{Failure, HEALTHY};
 use highwater_scenario::link::{Link, OWN_TEXT};
-use highwater_scenario::{Settings, Setup, Text};
+use highwater_scenario::{Settings, Setup, Text, block};
+use highwater_storyboard::moments::script::has_authored_moments;
 use highwater_trials::comparison::{Column, FailureId, FailureResults, FailureScenario, baseline};
 use highwater_trials::table::{NAMES, Table};
 
@@ -51,9 +52,19 @@ impl Store {
         self.derived.failures().find(|failure| failure.id == id)
     }
 
-    /// The run as a text for figures and pictures. A failure on the user's cluster has the failure's title there.
+    /// The run as a text for figures and pictures. A figure of a script with captions has its result only if the text says so.
     #[must_use]
     pub fn shared_text(&self) -> Option<Rc<str>> {
+        let (text, run) = (self.titled_text()?, &self.runs.now);
+        let lacks_result = self.is_held()
+            && self.before_run().is_none()
+            && has_authored_moments(run)
+            && !run.model().shows_result();
+        Some(if lacks_result { block::with_setup_line(&text, "show result").into() } else { text })
+    }
+
+    /// A failure on the user's cluster has the failure's title.
+    fn titled_text(&self) -> Option<Rc<str>> {
         let is_untitled =
             |it: &&FailureScenario| it.scenario.is_own_cluster() && it.id.name != HEALTHY;
         let Some(failure) = self.shown_failure().filter(is_untitled) else {
@@ -119,7 +130,8 @@ impl Store {
     pub(super) fn take_pin(&mut self, link: &Link) {
         if let Some(setup) = &link.pinned {
             let failures = FailureResults::scenarios(setup.cluster.as_deref()).into();
-            self.pinned = Some(Pinned { failures, settings: setup.settings, is_first: true });
+            let is_first = !link.page.edits_first_column;
+            self.pinned = Some(Pinned { failures, settings: setup.settings, is_first });
             self.is_table_open = true;
         }
     }

@@ -5,8 +5,6 @@ use std::rc::Rc;
 use highwater_assessment::assessment::Assessment;
 use highwater_scenario::Settings;
 use highwater_scenario::model::Scenario;
-use highwater_scenario::settings::Setting;
-use highwater_storyboard::runs::Drawn;
 use highwater_trials::comparison::FailureScenario;
 use highwater_trials::grid::settings_to_play;
 
@@ -76,17 +74,6 @@ impl Store {
             let before = choices.before_following(&scenario);
             Choices { source: Source::OwnText, text: history, scenario, before, ..choices }
         })
-    }
-
-    /// Plays the grid's history under these settings, from just before its first fault.
-    pub(super) fn watch(&mut self, settings: Settings) {
-        if self.derived.grid.example.is_some() {
-            return self.open_failure(&EXAMPLE.into(), settings, None);
-        }
-        self.last_set = None;
-        self.rerun(settings, Setting::Acks, Drawn::Always);
-        self.last_set = None;
-        self.play_from_first_fault();
     }
 
     pub(super) fn play_from_first_fault(&mut self) {

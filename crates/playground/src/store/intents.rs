@@ -2,6 +2,7 @@
 
 use highwater_engine::Node;
 use highwater_scenario::PredictedValue;
+use highwater_scenario::link::View;
 
 use super::{Notice, Store};
 use crate::intent::{Intent, Menu, Panel};
@@ -14,7 +15,7 @@ impl Store {
         self.menu.is_some()
             || self.term.is_some()
             || self.inquiry.question.is_some()
-            || self.shows_cause
+            || self.view == View::Cause
     }
 
     /// Carries out an intent.
@@ -32,7 +33,9 @@ impl Store {
         match intent {
             Intent::CloseMenu if had_term => {}
             Intent::CloseMenu if self.menu.is_none() && self.inquiry.question.is_none() => {
-                self.shows_cause = false
+                if self.view == View::Cause {
+                    self.view = View::Result;
+                }
             }
             // Fetching is not the store's work: what is asked for here comes back as `Brought`.
             Intent::OpenLibrary(_) | Intent::Address(_) | Intent::VisitLibrary(_) => {}
@@ -116,7 +119,7 @@ impl Store {
             }
             Intent::SliderReleased => self.show_change(),
             Intent::ToResult => self.show_result(),
-            Intent::AskForPrevention => self.wants_prevention = true,
+            Intent::AskForPrevention => self.view = View::Remedy,
             Intent::Try(settings) => self.try_settings(settings),
             Intent::CompareWith(settings) => self.show_beside(settings),
             Intent::CloseBefore => self.close_before(),
@@ -125,6 +128,8 @@ impl Store {
             Intent::Stress(change) => self.stress.change(change),
             Intent::Incident(number, at) => self.open_incident(number, at),
             Intent::Watch(settings) => self.watch(settings),
+            Intent::StopWatching => self.stop_watching(),
+            Intent::UseWatchedSettings => self.use_watched_settings(),
             Intent::SetDetail(detail) => {
                 self.options.set_detail(detail);
                 self.update_least_height();
@@ -143,7 +148,7 @@ impl Store {
             }
             Intent::Search(intent) => self.apply_to_search(intent),
             Intent::SearchFor(what) => self.search_for(&what),
-            Intent::Share => self.is_playing = false,
+            Intent::Share => self.pause(),
         }
         if names_result {
             self.skip_to_known_result();

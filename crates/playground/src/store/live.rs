@@ -22,20 +22,27 @@ impl Store {
         self.clock.waiting_for(self.runs.milestones())
     }
 
-    /// Begins a run that was just opened. It plays by itself, unless it opens at a position or has no moments.
-    pub(super) fn start_at(&mut self, position: usize) {
-        let is_own_cluster = self.choices.scenario.is_own_cluster() && self.runs.now.is_live();
-        if position == 0
-            && (is_own_cluster || failures::text(self.choices.scenario.slug()).is_some())
-        {
+    /// Whether the run opens once its traffic has filled the logs, and not on a moment.
+    fn opens_on_traffic(&self) -> bool {
+        let scenario = &self.choices.scenario;
+        scenario.is_own_cluster() && self.runs.now.is_live()
+            || failures::text(scenario.slug()).is_some()
+    }
+
+    /// The position at which a link without a place opens.
+    pub(super) fn opening_position(&self) -> usize {
+        if self.opens_on_traffic() {
+            return self.runs.now.position_at(OPENING_MS);
+        }
+        let moment = self.opening_moment().zip(self.moments());
+        moment.map_or(0, |(index, moments)| moments.list[index].now.position)
+    }
+
+    /// Begins a run that was opened without a place. It plays by itself if it has traffic or moments.
+    pub(super) fn start_playback(&mut self) {
+        if self.opens_on_traffic() {
             self.go_to_time(OPENING_MS);
-        } else if position > 0
-            && self.result().is_some_and(|result| result.now.position == position)
-        {
-            self.go_to_result();
-        } else if position == 0
-            && let Some(index) = self.opening_moment()
-        {
+        } else if let Some(index) = self.opening_moment() {
             self.go_to_moment(index);
             self.has_skipped_start = index > 0;
             if self.motion == Motion::Full && !self.is_held() {
@@ -43,12 +50,9 @@ impl Store {
             }
             return;
         } else {
-            self.go_to(position);
+            self.go_to(0);
         }
-        self.is_playing = position == 0
-            && self.runs.now.is_live()
-            && self.motion == Motion::Full
-            && !self.is_held();
+        self.is_playing = self.runs.now.is_live() && self.motion == Motion::Full && !self.is_held();
     }
 
     pub(super) fn go_to_time(&mut self, time: Millis) {

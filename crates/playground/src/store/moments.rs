@@ -6,6 +6,7 @@ use highwater_diagram::sequence::{Entry, Sequence};
 use highwater_engine::broker::Broker;
 use highwater_messages::{Locale, moments, result as words};
 use highwater_scenario::Direction;
+use highwater_scenario::link::View;
 use highwater_storyboard::label::short_duration;
 use highwater_storyboard::moments::script::first_with_records;
 use highwater_storyboard::moments::{Moment, MomentKind, Moments};
@@ -42,13 +43,29 @@ impl Store {
 
     #[must_use]
     pub fn moment(&self) -> Option<&Moment> {
+        if self.options.embed {
+            return self.embedded_moment();
+        }
         self.moments()?.list.get(self.moment_index()?)
+    }
+
+    /// An embedded page plays no moments, but says the one that it stands at. A script has its captions anyway.
+    fn embedded_moment(&self) -> Option<&Moment> {
+        let moments = self.runs.moments().filter(|_| !self.is_playing && !self.options.detailed)?;
+        if self.shown_result().is_some() {
+            return moments.list.last();
+        }
+        let index = moments.index_at(self.position).filter(|_| self.runs.now.is_live())?;
+        moments.before_result().get(index)
     }
 
     /// What the moment says about the runs before and now. Below another partition's picture, it names its own.
     #[must_use]
     pub fn sentences(&self) -> Option<[String; 2]> {
         let moment = self.moment()?;
+        if self.options.embed {
+            return Some([String::new(), moment.now.sentence(&self.runs.now, self.lang)]);
+        }
         // Until its picture is reached, that would contradict who is said to lead.
         if self.is_playing && moment.is_reaction() && self.clock.now() < moment.at {
             let mut sentences = [String::new(), self.wait_sentence()];
@@ -98,7 +115,7 @@ impl Store {
     #[must_use]
     pub fn announcement(&self) -> Option<String> {
         let [before, now] = self.sentences()?;
-        let result = self.result_lines().filter(|_| self.is_held()).into_iter().flatten();
+        let result = self.result_lines().into_iter().chain(self.remedy_lines()).flatten();
         let mut lines = Vec::from_iter(result.map(|line| format!("{} {}", line.lead, line.text)));
         match self.before_run() {
             Some(_) if now.is_empty() => lines.push(before),
@@ -197,13 +214,15 @@ impl Store {
 
     pub(super) fn show_cause(&mut self) {
         self.go_to_result();
-        self.shows_cause = self.result().is_some();
+        if self.result().is_some() {
+            self.view = View::Cause;
+        }
     }
 
     /// The sentence with which Why? begins, while that takes the place of the pictures.
     #[must_use]
     pub fn shown_cause(&self) -> Option<String> {
-        let result = self.result().filter(|_| self.shows_cause && self.is_held())?;
+        let result = self.result().filter(|_| self.view == View::Cause && self.is_held())?;
         Some(result.cause_sentence(&Locale::of(self.lang, self.runs.now.last())))
     }
 

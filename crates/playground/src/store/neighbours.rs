@@ -93,7 +93,11 @@ impl Store {
         let is_repeatable =
             self.derived.is_script_only && run.pair().is_none() && !self.choices.is_finding;
         // The healthy cluster never stands still, and its runs are short.
-        if !is_repeatable || self.is_healthy() || !Visits::can_keep_two(run.work()) {
+        if !is_repeatable
+            || self.is_healthy()
+            || self.is_watching()
+            || !Visits::can_keep_two(run.work())
+        {
             return None;
         }
         let at = pair::slider_position(run);

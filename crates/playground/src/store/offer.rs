@@ -7,7 +7,7 @@ use highwater_trials::comparison::{FailureScenario, baseline};
 use super::Store;
 use crate::actions::is_only_crash_in_write;
 use crate::contrast::Contrast;
-use crate::recommendation::Prevention;
+use crate::recommendation::{Prevention, Remedy};
 use crate::steps::Step;
 
 /// What a result suggests doing next.
@@ -18,7 +18,9 @@ pub enum Offer<'a> {
     Failure(&'a FailureScenario),
     /// The question which change would have prevented the harm.
     Prevention,
-    /// The run under these settings, with their name: that change, or the other side of the scenario's contrast.
+    /// The run with that change, which has this name.
+    Remedy(Box<Settings>, String),
+    /// The other side of the scenario's contrast, with its name.
     Settings(Box<Settings>, String),
     /// The same cluster, running on.
     RunOn,
@@ -51,8 +53,9 @@ impl Store {
         } else if let Some(prevention) = self.prevention() {
             match prevention {
                 Prevention::Pending => Offer::Prevention,
-                Prevention::Found(remedy, _) => self.offer_settings(remedy.settings),
-                Prevention::Reduced(settings) => self.offer_settings(settings),
+                Prevention::Found(Remedy { settings, .. }, _) | Prevention::Reduced(settings) => {
+                    Offer::Remedy(Box::new(settings), self.name_of_change(&settings))
+                }
                 Prevention::None(_) => Offer::BreakIt,
             }
         } else if self.can_ask_for_prevention() && !self.runs.has_no_effect() {
@@ -62,6 +65,7 @@ impl Store {
         } else if self.derived.assessment.outcome.has_failed_over()
             || self.result().is_some_and(|result| result.cause.is_about_group())
             || !self.runs.now.is_live()
+            || self.is_watching()
             || self.before_run().is_some() && self.previous_run_of_cluster().is_none()
         {
             Offer::BreakIt
@@ -70,7 +74,8 @@ impl Store {
             && let Some(clearer) = self.clearer_failure()
         {
             Offer::Failure(clearer)
-        } else if self.failure_of_steps().is_none() {
+        } else if self.failure_of_steps().is_none() || self.is_pinned() {
+            // A step would replace the settings of a design that is being compared.
             Offer::BreakIt
         } else {
             // A link can have the settings of a step without its second run.
@@ -79,17 +84,13 @@ impl Store {
         }
     }
 
-    fn offer_settings(&self, settings: Settings) -> Offer<'_> {
-        Offer::Settings(Box::new(settings), self.name_of_change(&settings))
-    }
-
     /// The side of the scenario's contrast that a single run does not show.
     fn other_side(&self) -> Option<Offer<'_>> {
         if self.before_run().is_some() {
             return None;
         }
         let side = self.contrast()?.sides.into_iter().rfind(|side| !side.is_shown)?;
-        Some(self.offer_settings(side.settings))
+        Some(Offer::Settings(Box::new(side.settings), self.name_of_change(&side.settings)))
     }
 
     /// The switch of a scenario with a `contrast`.
@@ -140,7 +141,8 @@ impl Store {
     }
 
     fn step_of_settings(&self) -> Option<Step> {
-        Step::showing(self.failure_named(self.derived.failure?)?, &self.dial_settings())
+        let failure = self.derived.failure.filter(|_| !self.is_watching())?;
+        Step::showing(self.failure_named(failure)?, &self.dial_settings())
     }
 
     pub(super) fn take_step(&mut self, step: Step) {

@@ -8,8 +8,8 @@ use highwater_scenario::library::{self, LibraryEntry};
 use highwater_scenario::link::{FREE_PLAY, Link, Note, OWN_TEXT};
 use highwater_scenario::model::Scenario;
 use highwater_scenario::outcome::user_partitions;
-use highwater_scenario::{Timeline, failures};
-use highwater_storyboard::runs::Before;
+use highwater_scenario::{Timeline, WrittenSetup, failures};
+use highwater_storyboard::runs::{Before, Drawn};
 
 use super::{Choices, Notice, Source, Store};
 use crate::challenge::Challenge;
@@ -27,8 +27,9 @@ pub(super) struct Opened {
     /// The run of those choices.
     pub(super) timeline: Timeline,
     pub(super) notice: Option<Notice>,
-    /// The position to begin at.
-    pub(super) at: usize,
+    /// What could be taken of the link, and the position of its place.
+    pub(super) link: Link,
+    pub(super) position: usize,
     pub(super) partitions: Option<Partitions>,
 }
 
@@ -39,8 +40,8 @@ pub fn wanted(link: &Link) -> Option<&'static LibraryEntry> {
 }
 
 /// Opens what a link asks for, given the text that it needs; or the default; or, if there is no text to
-/// play, no script at all.
-pub(super) fn open(asked: &Link, file: Option<&str>) -> Opened {
+/// play, no script at all. The controls of an embedded page show the settings of its run.
+pub(super) fn open(asked: &Link, file: Option<&str>, is_embedded: bool) -> Opened {
     let entry = wanted(asked);
     let (source, text) = match entry {
         Some(entry) => {
@@ -61,26 +62,37 @@ pub(super) fn open(asked: &Link, file: Option<&str>) -> Opened {
     {
         // Whatever else was asked for belongs to that run, and to no other.
         let settings = Settings::of_kafka(KafkaVersion::latest());
-        link = Link { notes: link.notes, settings, ..Link::default() };
+        link = Link { notes: link.notes, settings, pinned: link.pinned, ..Link::default() };
         if *asked != Link::default() && asked.slug != WRITE {
             link.notes.push(instead(asked, slug));
         }
     }
     if let Some(text) = text
         && let Ok(scenario) = Scenario::parse(&text)
-        && let Ok((timeline, at)) = link.play(Rc::new(scenario))
+        && let Ok((timeline, position)) = link.play(Rc::new(scenario))
     {
         let partitions = open_partitions(&mut link, &timeline);
-        let notice = (!link.notes.is_empty()).then_some(Notice::BrokenLink(link.notes));
-        let choices = Choices {
-            before: link.before.map(|before| Before::drawn(before.beside(timeline.model()))),
-            site: link.shown,
-            ..Choices::of(source, text, &timeline)
+        let notice = (!link.notes.is_empty()).then(|| Notice::BrokenLink(link.notes.clone()));
+        let compared = |setup: &Option<WrittenSetup>, drawn| {
+            Some(Before { setup: setup.as_ref()?.beside(timeline.model()), drawn })
         };
-        return Opened { choices, timeline, notice, at, partitions };
+        let (plain, page) = (Choices::of(source, text, &timeline), &link.page);
+        let own = page.own.as_ref().filter(|_| !is_embedded);
+        let choices = Choices {
+            before: compared(&link.before, Drawn::Always)
+                .or_else(|| compared(&page.previous, Drawn::IfDifferent)),
+            site: link.shown,
+            cluster: own.and_then(|own| own.cluster.clone()).or(plain.cluster),
+            is_finding: page.is_finding,
+            is_made_by_hand: page.is_running,
+            own_settings: own.map(|own| own.settings).filter(|own| *own != Settings::NONE),
+            ..plain
+        };
+        return Opened { choices, timeline, notice, link, position, partitions };
     }
     // A test reads the text of free play, so this ends.
-    let mut opened = open(&Link { slug: FREE_PLAY.to_owned(), ..Link::default() }, None);
+    let free_play = Link { slug: FREE_PLAY.to_owned(), pinned: link.pinned, ..Link::default() };
+    let mut opened = open(&free_play, None, is_embedded);
     opened.notice = Some(match entry {
         Some(_) => Notice::NotFetched,
         None => {
@@ -126,7 +138,7 @@ impl Store {
     /// Shows what a link or the picker asks for. The failures are played on its cluster if that is the user's own.
     fn show(&mut self, link: &Link, file: Option<&str>) {
         self.leave_run();
-        let opened = open(link, file);
+        let opened = open(link, file, self.options.embed);
         self.start(Opened { choices: opened.choices.or_beside_usual(), ..opened }, link);
     }
 
@@ -141,7 +153,7 @@ impl Store {
     /// Shows a failure or an incident. The other failures are then played on `cluster`.
     pub(super) fn show_on_cluster(&mut self, link: &Link, cluster: Option<Rc<Scenario>>) {
         self.leave_run();
-        let mut opened = open(link, None);
+        let mut opened = open(link, None, self.options.embed);
         opened.choices.cluster = cluster;
         self.start(opened, link);
     }
@@ -153,13 +165,12 @@ impl Store {
         self.has_tools = true;
     }
 
-    fn start(&mut self, opened: Opened, link: &Link) {
-        let at = opened.at;
-        self.take_pin(link);
+    fn start(&mut self, opened: Opened, asked: &Link) {
+        let (link, position) = (opened.link.clone(), opened.position);
+        self.take_pin(&link);
         self.take(opened);
-        self.look_over(link);
-        self.start_at(at);
-        self.resume_step(link);
+        self.look_over(asked);
+        self.resume(&link, position);
     }
 
     /// Shows a scenario that somebody wrote, or that was found.

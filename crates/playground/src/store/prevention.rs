@@ -1,8 +1,10 @@
 //! Asking what would have prevented the harm of a single run. The worker replays the remedies.
 
 use crate::recommendation::{Remedy, remedies};
+use highwater_assessment::assessment::ResultLine;
 use highwater_assessment::changed::differing_settings;
 use highwater_scenario::Settings;
+use highwater_scenario::link::View;
 
 use super::Store;
 use crate::recommendation::{Prevention, harm_to_prevent};
@@ -29,6 +31,13 @@ impl Store {
         Some(Prevention::choose(&self.choices.settings, &remedies, result))
     }
 
+    /// The answer in words, which stand below the result.
+    #[must_use]
+    pub fn remedy_lines(&self) -> Option<[ResultLine; 2]> {
+        let (prevention, cause) = (self.prevention()?, &self.result()?.cause);
+        Some(prevention.lines(&self.runs.now, &self.choices.settings, cause, self.lang))
+    }
+
     /// The runs that the answer needs.
     pub(super) fn prevention_runs(&self) -> Vec<(&str, Settings)> {
         let Some(remedies) = self.remedies() else { return Vec::new() };
@@ -37,7 +46,7 @@ impl Store {
     }
 
     fn remedies(&self) -> Option<Vec<Remedy>> {
-        if !self.wants_prevention || !self.can_ask_for_prevention() {
+        if self.view != View::Remedy || !self.can_ask_for_prevention() {
             return None;
         }
         Some(remedies(&self.runs.now, &self.choices.settings, &self.result()?.cause))

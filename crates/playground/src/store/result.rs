@@ -4,6 +4,7 @@ use highwater_assessment::assessment::ResultLine;
 use highwater_assessment::comparison::NotComparable;
 use highwater_messages::{moments, result as words};
 use highwater_protocol::KafkaVersion;
+use highwater_scenario::link::View;
 use highwater_storyboard::cause::{DecisionKind, Question};
 use highwater_storyboard::label::Severity;
 use highwater_storyboard::result::{CopiesResult, RunResult};
@@ -30,8 +31,17 @@ impl Store {
     pub fn is_held(&self) -> bool {
         !self.is_playing
             && self.result().is_some_and(|result| result.now.position == self.position)
-            && (self.is_at_result
+            && (self.view != View::Moment
                 || self.moments().is_some_and(|moments| !moments.returns_to_result()))
+    }
+
+    /// The result whose lines are shown. An embedded page has them only where its link has opened it.
+    pub(super) fn shown_result(&self) -> Option<&RunResult> {
+        let is_linked = self.options.embed && !self.options.detailed && self.view != View::Moment;
+        let is_shown = |result: &&RunResult| {
+            self.is_held() || is_linked && result.now.position == self.position
+        };
+        self.runs.result().map(AsRef::as_ref).filter(is_shown)
     }
 
     /// Whether the user's own faults have a result that is shown only on request.
@@ -55,15 +65,7 @@ impl Store {
     /// The lines of the result, while playback holds there.
     #[must_use]
     pub fn result_lines(&self) -> Option<[ResultLine; 2]> {
-        let (result, lang) = (self.result().filter(|_| self.is_held())?, self.lang);
-        if let Some(prevention) = self.prevention() {
-            return Some(prevention.lines(
-                &self.runs.now,
-                &self.choices.settings,
-                &result.cause,
-                lang,
-            ));
-        }
+        let (result, lang) = (self.shown_result()?, self.lang);
         if self.is_finding()
             && let Some(position) = last_violation(&self.runs.now)
         {
@@ -72,7 +74,7 @@ impl Store {
             let found = self.runs.caption(position, Level::Changes, lang).sentence.what.clone();
             return Some([records, ResultLine::new(Severity::Loss, String::new(), found)]);
         }
-        if !self.wants_advice {
+        if !self.wants_advice || self.options.embed {
             return Some(result.lines(lang));
         }
         let survival = self.survival();
@@ -119,7 +121,7 @@ impl Store {
     /// What the result says about restoring the copies.
     #[must_use]
     pub fn copies_result(&self) -> Option<CopiesResult> {
-        let result = self.result().filter(|_| !self.wants_advice && !self.wants_prevention)?;
+        let result = self.result().filter(|_| !self.wants_advice)?;
         // The size of the log changes a gain or a cost only if writes wait for a copy.
         let waits_for_copy = result.now.assessment.writes.below_minimum > 0;
         result.now.copies.filter(|copies| {
@@ -174,7 +176,7 @@ impl Store {
     pub(super) fn go_to_result(&mut self) {
         if let Some(result) = self.result() {
             self.go_to(result.now.position);
-            (self.is_at_result, self.has_tools) = (true, true);
+            (self.view, self.has_tools) = (View::Result, true);
             self.count_step_guess();
         }
     }

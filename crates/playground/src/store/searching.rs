@@ -117,7 +117,8 @@ impl Store {
     /// The version that the user searches for, also while a finding is played.
     pub fn searched_kafka(&self) -> KafkaVersion {
         self.choices
-            .searched_from
+            .own_settings
+            .filter(|_| self.kafka().release().is_none())
             .map_or_else(|| self.kafka(), |it| it.kafka(&self.choices.scenario))
     }
 
@@ -149,7 +150,6 @@ impl Store {
     /// An answer holds for the settings it was asked under.
     pub(super) fn forget_search(&mut self) {
         self.searching.stage = SearchStage::Idle;
-        self.choices.searched_from = None;
     }
 
     /// Plays the schedule that was found, as a text of the reader's own; what was found stays.
@@ -165,9 +165,10 @@ impl Store {
         let text = with_captions(text, question, (&[self.lang], &ids), caption);
         if let Some(text) = text.as_deref().and_then(with_healed_links) {
             let searching = std::mem::take(&mut self.searching);
-            let from = self.searched_kafka().release().map(|_| self.dial_settings());
+            let has_others = self.searched_kafka().release().is_some() || self.is_watching();
+            let from = has_others.then(|| self.dial_settings());
             self.show_text(Rc::from(text));
-            (self.searching, self.choices.searched_from) = (searching, from);
+            (self.searching, self.choices.own_settings) = (searching, from);
             // The script cuts links to hold fetches back. That is not part of the failure.
             self.choices.is_finding = !self.options.detailed;
             self.derive();

@@ -27,7 +27,7 @@ impl Store {
     /// The settings that the controls show, to carry over to another scenario.
     #[must_use]
     pub fn dial_settings(&self) -> Settings {
-        self.choices.searched_from.unwrap_or(self.derived.explicit_settings)
+        self.choices.own_settings.unwrap_or(self.derived.explicit_settings)
     }
 
     /// The same without those that a library scenario has brought, such as its old release.
@@ -38,8 +38,7 @@ impl Store {
             return self.dial_settings();
         }
         let chosen = self
-            .choices
-            .settings
+            .own_overrides()
             .filter(|setting, _| !setting.is_of_group() && setting != Setting::RemoteStorage);
         chosen.over(&Settings::of_kafka(KafkaVersion::latest()))
     }
@@ -70,6 +69,7 @@ impl Store {
     pub(super) fn set(&mut self, setting: Setting, value: Option<u32>) {
         let run = self.run;
         self.leave_finding();
+        self.replay_in_own_settings();
         if setting == Setting::RemoteStorage
             && value == Some(1)
             && !self.choices.scenario.has_local_retention()
@@ -101,6 +101,7 @@ impl Store {
     /// outlasts a change of version.
     pub(super) fn set_kafka(&mut self, kafka: KafkaVersion) {
         self.leave_finding();
+        self.replay_in_own_settings();
         let overrides = self.choices.settings.with_kafka(kafka);
         let overrides = if kafka.release().is_some() {
             overrides.with_shortest_kafka(&self.choices.scenario)
@@ -115,7 +116,12 @@ impl Store {
 
     /// Changes the settings as one press of a control does.
     pub(super) fn try_settings(&mut self, settings: Settings) {
+        // Of a watched run's settings, only the pressed one becomes the user's own.
+        let shown = self.choices.settings;
+        self.replay_in_own_settings();
         let present = self.choices.settings;
+        let pressed = Setting::ALL.iter().filter(|it| settings.get(**it) != shown.get(**it));
+        let settings = pressed.fold(present, |all, it| all.with(*it, settings.get(*it)));
         let is_changed = |setting: &Setting| settings.get(*setting) != present.get(*setting);
         if let Some(setting) = Setting::ALL.iter().copied().find(is_changed) {
             self.last_set = None;
@@ -125,6 +131,7 @@ impl Store {
     }
 
     pub(super) fn reset_settings(&mut self) {
+        self.replay_in_own_settings();
         let usual = self.choices.usual_settings();
         if self.choices.settings != usual {
             self.rerun(usual, Setting::Generation, Drawn::Always);
@@ -171,6 +178,7 @@ impl Store {
         let mut choices = Choices {
             settings: overrides,
             fast_forward: None,
+            own_settings: None,
             ..scripted.unwrap_or_else(|| self.choices.without_actions())
         };
         let time = self.clock.now();

@@ -5,6 +5,7 @@ use std::rc::Rc;
 
 use highwater_messages::playground::Text;
 use highwater_scenario::failures::{Failure, HEALTHY};
+use highwater_scenario::link::Link;
 use highwater_scenario::model::Scenario;
 use highwater_scenario::own_cluster::{ChangedCluster, ClusterChange, Load};
 use highwater_scenario::settings::Setting;
@@ -75,6 +76,7 @@ impl Store {
             }
             return;
         }
+        self.replay_in_own_settings();
         let (control, snapshot) = (discriminant(&change), self.snapshot());
         let (was_held, load) = (self.is_held(), Load::of(&self.choices.scenario));
         let is_slider = matches!(
@@ -188,9 +190,11 @@ impl Store {
             site: self.choices.site,
             cluster,
             is_made_by_hand,
+            own_settings: self.choices.own_settings.filter(|_| self.is_watching()),
             ..Choices::of(Source::OwnText, text.into(), &timeline)
         };
-        self.take(Opened { choices, timeline, notice: None, at: 0, partitions: None });
+        let link = Link::default();
+        self.take(Opened { choices, timeline, notice: None, link, position: 0, partitions: None });
         // The hours of a copy may be gone with the load.
         let time = if had_sizes { time.min(self.runs.now.last().now()) } else { time };
         self.extend_until(time);

@@ -69,6 +69,16 @@ impl Options {
         }
     }
 
+    /// The part of a query that opens a page with this level of detail.
+    #[must_use]
+    pub fn detail_in_query(&self) -> Option<(&'static str, &'static str)> {
+        match self.detail() {
+            Detail::Simple => None,
+            Detail::Charts => Some(("details", "1")),
+            Detail::Requests => Some(("view", "detailed")),
+        }
+    }
+
     pub(super) fn set_detail(&mut self, detail: Detail) {
         (self.detailed, self.details) = (detail == Detail::Requests, detail != Detail::Simple);
     }

@@ -1,6 +1,7 @@
 //! Moving in time.
 
 use highwater_scenario::Direction;
+use highwater_scenario::link::View;
 
 use super::running::FIRST_SCREEN_MS;
 use super::{LoadingScreen, Notice, Offer, Source, Store};
@@ -35,16 +36,16 @@ impl Store {
 
     /// Stands still at a position.
     pub(super) fn go_to(&mut self, position: usize) {
-        (self.is_playing, self.is_at_result) = (false, false);
+        (self.is_playing, self.view) = (false, View::Moment);
         self.position = position.min(self.runs.now.len());
-        (self.menu, self.shows_cause, self.has_skipped_start) = (None, false, false);
+        (self.menu, self.has_skipped_start) = (None, false);
         self.count_guesses();
         self.sync_clock();
         self.judge_challenge();
     }
 
     pub(super) fn play(&mut self) {
-        (self.is_playing, self.is_at_result) = (true, false);
+        (self.is_playing, self.view) = (true, View::Moment);
         self.clock.skip_pause();
     }
 
@@ -118,22 +119,25 @@ impl Store {
             has_moment_ahead || self.runs.now.is_live() || self.position < self.runs.now.len();
     }
 
+    /// The sentences that are being read stay, with the picture that they describe.
+    pub(super) fn pause(&mut self) {
+        match self.moment_index().filter(|_| self.is_playing) {
+            Some(index) => self.go_to_moment(index),
+            None => self.is_playing = false,
+        }
+    }
+
     fn toggle_play(&mut self) {
         self.notice = None;
         if self.is_playing {
-            // The sentences that are being read stay, with the picture that they describe.
-            match self.moment_index() {
-                Some(index) => self.go_to_moment(index),
-                None => self.is_playing = false,
-            }
-            return;
+            return self.pause();
         }
         if self.is_held() {
             return self.replay_moments();
         }
         if self.position == self.runs.now.len()
             && !self.runs.now.is_live()
-            && self.moment().is_none()
+            && self.moment_index().is_none()
         {
             if self.is_open_ended() {
                 self.go_on();

@@ -3,12 +3,14 @@
 use std::collections::BTreeMap;
 
 use highwater_messages::tradeoffs as words;
-use highwater_scenario::Text;
 use highwater_scenario::link::{Link, OWN_TEXT};
 use highwater_scenario::model::Scenario;
 use highwater_scenario::sweep::{Position, RF_MAX};
+use highwater_scenario::{Setup, Text};
 use highwater_trials::grid::slider_position;
-use highwater_trials::stress::{Incidents, Request, Trial, base_settings};
+use highwater_trials::stress::{
+    BROKERS, Fault, INCIDENTS_MAX, Incidents, Request, Trial, base_settings,
+};
 
 use super::Store;
 use crate::intent::{Panel, StressChange};
@@ -83,6 +85,40 @@ impl Stress {
         })
     }
 
+    /// What differs from the default test, as in `seed:2,lost-disk:6`.
+    pub(super) fn write(&self) -> Option<String> {
+        let pairs = self.values().into_iter().zip(Stress::default().values());
+        let changed = pairs.filter(|(own, default)| own != default);
+        changed.map(|((name, value), _)| format!("{name}:{value}")).reduce(|a, b| a + "," + &b)
+    }
+
+    fn values(&self) -> Vec<(&'static str, u64)> {
+        let Incidents { seed, mix } = self.incidents;
+        let weights = Fault::ALL.map(|fault| (fault.name(), mix.weight(fault).into()));
+        let counts = [("incidents", self.count.into()), ("max-faults", mix.max_faults().into())];
+        [&[("seed", seed)][..], &counts, &weights].concat()
+    }
+
+    /// Takes what [`Stress::write`] wrote. If a part is invalid, nothing changes.
+    pub(super) fn read(&mut self, text: &str) -> Option<()> {
+        let Stress { mut incidents, mut count, .. } = Stress::default();
+        let mut weights = Vec::new();
+        for part in text.split(',') {
+            match part.split_once(':')? {
+                ("seed", seed) => incidents.seed = seed.parse::<u32>().ok()?.into(),
+                ("incidents", number) => count = number.parse().ok()?,
+                ("max-faults", most) => {
+                    incidents.mix = incidents.mix.with_max_faults(most.parse().ok()?).ok()?;
+                }
+                (fault, weight) => weights.push((fault, weight.parse().ok()?)),
+            }
+        }
+        incidents.mix = incidents.mix.with_weights(weights).ok()?;
+        (1..=INCIDENTS_MAX)
+            .contains(&count)
+            .then(|| (self.incidents, self.count) = (incidents, count))
+    }
+
     pub(super) fn change(&mut self, change: StressChange) {
         let Incidents { seed, mix } = &mut self.incidents;
         match change {
@@ -103,7 +139,7 @@ impl Store {
         if self.panel != Some(Panel::Stress) {
             return;
         }
-        let unclean = slider_position(&self.choices.scenario, &self.choices.settings).unclean;
+        let unclean = self.stress_position().unclean;
         let cluster = self.stress_cluster();
         let applies = |at: &Position| {
             cluster.as_ref().is_none_or(|it| usize::from(at.rf) <= it.brokers().len())
@@ -121,11 +157,24 @@ impl Store {
         }
     }
 
+    /// The cell of the user's own settings.
+    #[must_use]
+    pub fn stress_position(&self) -> Position {
+        slider_position(&self.choices.scenario, &self.own_overrides())
+    }
+
+    /// The number of brokers that the incidents can hit.
+    #[must_use]
+    pub fn stress_brokers(&self) -> u8 {
+        self.stress_cluster().map_or(BROKERS, |cluster| cluster.brokers().len() as u8)
+    }
+
     /// The user's own cluster, with the brokers that the settings have added.
     fn stress_cluster(&self) -> Option<Scenario> {
-        let healthy =
-            Some(&*self.derived.table_failures[0].scenario).filter(|it| it.is_own_cluster())?;
-        let changed = healthy.on_changed_cluster(None, &self.choices.settings.without_version());
+        let Setup { scenario, settings } =
+            self.derived.table_failures[0].setup(&self.dial_settings());
+        let healthy = Some(&*scenario).filter(|it| it.is_own_cluster())?;
+        let changed = healthy.on_changed_cluster(None, &settings.without_version());
         Some(changed.map_or_else(|| healthy.clone(), |it| it.scenario))
     }
 
@@ -140,7 +189,9 @@ impl Store {
             settings: settings.with_shortest_kafka(&scenario),
             ..Link::default()
         };
+        let own = self.dial_settings();
         self.show_on_cluster(&link, self.choices.cluster.clone());
+        self.keep_own_settings(own);
         self.play_from_first_fault();
     }
 }

@@ -1,7 +1,7 @@
 //! Undo and redo of everything that changes the run: an action, a setting, or another scenario.
 
 use highwater_scenario::BranchId;
-use highwater_storyboard::runs::SavedResult;
+use highwater_scenario::link::View;
 
 use super::failures::Pinned;
 use super::{Choices, Store};
@@ -10,11 +10,10 @@ use crate::playback::Playback;
 /// What is needed to show a moment of a run again. The run itself is replayed.
 pub(super) struct Snapshot {
     choices: Choices,
-    result: Option<SavedResult>,
     /// The pin, if the change has exchanged it with the present setup.
     pinned: Option<Option<Pinned>>,
     position: usize,
-    is_at_result: bool,
+    view: View,
     clock: Playback,
 }
 
@@ -65,10 +64,9 @@ impl Store {
     pub(super) fn snapshot(&self) -> Snapshot {
         Snapshot {
             choices: self.choices.clone(),
-            result: self.runs.save_result(),
             pinned: None,
             position: self.position,
-            is_at_result: self.is_at_result,
+            view: self.view,
             clock: self.clock,
         }
     }
@@ -103,11 +101,8 @@ impl Store {
             self.pinned = pinned;
         }
         self.choose(snapshot.choices);
-        if let Some(result) = snapshot.result {
-            self.runs.restore_result(result);
-        }
-        self.runs.now.extend_to(snapshot.position);
+        self.runs.record(|run| _ = run.extend_to(snapshot.position));
         self.go_to(snapshot.position);
-        (self.clock, self.is_at_result) = (snapshot.clock, snapshot.is_at_result);
+        (self.clock, self.view) = (snapshot.clock, snapshot.view);
     }
 }

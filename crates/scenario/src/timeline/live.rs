@@ -46,6 +46,30 @@ impl Timeline {
         {}
     }
 
+    /// Shortens a live run to where its script or its last command came to rest, so that it does not depend on how long
+    /// somebody has watched it. Returns the run as it was, if that is longer.
+    #[doc(hidden)]
+    pub fn shorten_to_rest(&mut self) -> Option<Timeline> {
+        let rest = self.branches.rest(self.selected).filter(|rest| *rest < self.len())?;
+        let longer = self.is_live().then(|| self.clone())?;
+        let recording = self.other.as_mut().unwrap_or(&mut self.original);
+        *recording = recording.fork(rest);
+        self.branches.shorten(self.selected);
+        self.actions = self.branches.actions(self.selected);
+        Some(longer)
+    }
+
+    /// Takes back what [`Timeline::shorten_to_rest`] has returned, unless this run has gone on in another way since then.
+    #[doc(hidden)]
+    pub fn continue_as(&mut self, longer: Timeline) {
+        let later = longer.actions.strip_prefix(&self.actions[..]);
+        let has_same_past =
+            later.is_some_and(|later| later.iter().all(|wait| self.len() <= wait.position));
+        if has_same_past && self.len() < longer.len() {
+            *self = Timeline { shown: self.shown, ..longer };
+        }
+    }
+
     /// The availability for the run's strongest `acks`, from the start up to a time.
     pub fn availability(
         &self,

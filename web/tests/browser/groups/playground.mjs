@@ -4,4 +4,5 @@ import "../copies.test.mjs";
 import "../layout.test.mjs";
 import "../playground.test.mjs";
 import "../random.test.mjs";
+import "../reload.test.mjs";
 import "../undo.test.mjs";

@@ -1,5 +1,8 @@
 //! What the page does to the world around it: document, address, storage, listeners.
 
+use std::cell::RefCell;
+use std::rc::Rc;
+
 use highwater_messages::Lang;
 use highwater_playground::playback::Motion;
 use highwater_scenario::link::Link;
@@ -11,7 +14,7 @@ use web_sys::{Element, HashChangeEvent};
 use yew::Callback;
 
 use crate::intent::Intent;
-use crate::store::{Beginning, Options, Store, wanted};
+use crate::store::{Beginning, Detail, Options, Store, wanted};
 use crate::{fetch, page, prefs};
 
 /// What the link, the browser and earlier visits want.
@@ -47,24 +50,44 @@ pub(crate) async fn beginning() -> Result<Beginning, &'static str> {
 pub(super) struct DocumentState {
     title: String,
     lang: Option<Lang>,
-    details: Option<bool>,
+    detail: Option<Detail>,
+    challenge: Option<&'static str>,
     solved: Option<&'static str>,
+    /// The query of the address. It overrides what the browser remembers, so it has to follow the user's choices.
+    query: Rc<RefCell<String>>,
 }
 
 impl DocumentState {
-    /// Brings title and language of the document up to date.
+    /// Brings the title, the language and the query up to date.
     pub(super) fn update(&mut self, store: &Store) {
         let title = store.title();
         if self.title != title || self.lang != Some(store.lang) {
             page::entitle(&format!("{title} — Highwater"), store.lang.tag());
             self.title = title;
         }
+        let shown = (self.lang, self.detail, self.challenge);
         if self.lang.is_some_and(|lang| lang != store.lang) {
             prefs::remember_language(store.lang);
+            if prefs::query("lang").is_some() {
+                prefs::change_query(&["lang"], Some(("lang", store.lang.tag())));
+            }
         }
         self.lang = Some(store.lang);
-        if self.details.replace(store.options.details) == Some(!store.options.details) {
+        if self
+            .detail
+            .replace(store.options.detail())
+            .is_some_and(|it| it != store.options.detail())
+        {
             prefs::remember_details(store.options.details);
+            prefs::change_query(&["details", "view"], store.options.detail_in_query());
+        }
+        if let Some((challenge, _)) = store.challenge
+            && self.challenge.replace(challenge.id).is_some_and(|it| it != challenge.id)
+        {
+            prefs::change_query(&["challenge"], Some(("challenge", challenge.id)));
+        }
+        if shown != (self.lang, self.detail, self.challenge) {
+            self.query.replace(prefs::whole_query());
         }
     }
 
@@ -81,11 +104,12 @@ impl DocumentState {
 /// Listeners on the window, for as long as the page lives.
 pub(super) struct Listeners {
     _address: Closure<dyn Fn(HashChangeEvent)>,
+    _entry: Closure<dyn Fn(JsValue)>,
     _motion: Closure<dyn Fn(JsValue)>,
 }
 
 impl Listeners {
-    pub(super) fn new(on: &Callback<Intent>) -> Listeners {
+    pub(super) fn new(on: &Callback<Intent>, document: &DocumentState) -> Listeners {
         let address = {
             let on = on.clone();
             // The page may have written its own address since then.
@@ -93,6 +117,16 @@ impl Listeners {
                 on.emit(Intent::Address(prefs::whole_fragment(prefs::fragment_of(
                     &event.new_url(),
                 ))));
+            })
+        };
+        let entry = {
+            let (on, query) = (on.clone(), Rc::clone(&document.query));
+            // Chromium reports no change of the fragment if an earlier entry has another query too.
+            Closure::<dyn Fn(JsValue)>::new(move |_| {
+                if prefs::whole_query() != *query.borrow() {
+                    prefs::replace_query(&query.borrow());
+                    on.emit(Intent::Address(prefs::whole_fragment(prefs::fragment())));
+                }
             })
         };
         let motion = {
@@ -104,6 +138,8 @@ impl Listeners {
         if let Some(window) = web_sys::window() {
             let address = address.as_ref().unchecked_ref();
             let _ = window.add_event_listener_with_callback("hashchange", address);
+            let _ =
+                window.add_event_listener_with_callback("popstate", entry.as_ref().unchecked_ref());
             let query = window.match_media("(prefers-reduced-motion: reduce)");
             if let Ok(Some(query)) = query {
                 let motion = motion.as_ref().unchecked_ref();
@@ -112,7 +148,7 @@ impl Listeners {
                 std::mem::forget(query);
             }
         }
-        Listeners { _address: address, _motion: motion }
+        Listeners { _address: address, _entry: entry, _motion: motion }
     }
 }
 

@@ -18,6 +18,10 @@ pub(super) fn follow(intent: &Intent, store: &Store) {
     // Two runs need the room of the site's header and of the question.
     let to_settings = || page::scroll_to_top(".dials, .figure");
     let to_picture = || page::scroll_to_top(".stage-frame");
+    let to_change = || {
+        page::scroll_to(".dials");
+        page::scroll_to_top(".stacked :is(.dials, .figure)");
+    };
     let has_operations = store.is_calm() && store.panel == Some(Panel::Operations);
     let has_captions = store.is_calm()
         && store.is_narrow()
@@ -27,6 +31,12 @@ pub(super) fn follow(intent: &Intent, store: &Store) {
         // In the simple view, the operations cover the lower half of the screen.
         Intent::Operate(_) | Intent::Show(Some(Panel::Operations)) if store.is_calm() => to_picture,
         Intent::Act(_) if has_operations => || page::scroll_to(".say"),
+        // A remedy is drawn beside the user's own run, as a changed setting is.
+        Intent::Watch(_)
+            if store.prevention().is_some() && store.is_calm() && store.is_narrow() =>
+        {
+            to_change
+        }
         _ if intent.starts_playback() => || page::scroll_to(".stage-frame"),
         // The caption of a script stays on the screen, and covers a high picture until the settings make room.
         Intent::TogglePlay | Intent::ToMoment(_) | Intent::Step(..)
@@ -46,10 +56,7 @@ pub(super) fn follow(intent: &Intent, store: &Store) {
         | Intent::Set(Setting::Acks | Setting::UncleanElection, _)
             if store.is_calm() && store.is_narrow() =>
         {
-            || {
-                page::scroll_to(".dials");
-                page::scroll_to_top(".stacked :is(.dials, .figure)");
-            }
+            to_change
         }
         Intent::AskNoMore if store.is_calm() && store.is_held() => to_settings,
         Intent::ToResult if store.shown_cause().is_some() => to_settings,

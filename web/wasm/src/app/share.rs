@@ -1,6 +1,5 @@
 //! Opens the Share dialog for the current run.
 
-use highwater_scenario::link::Link;
 use js_sys::Promise;
 use js_sys::futures::{JsFuture, spawn_local};
 use serde::Serialize;
@@ -27,23 +26,31 @@ struct SharedRun<'a> {
     settings: String,
     before: Option<String>,
     position: usize,
+    is_at_result: bool,
+    has_toggled_replicas: bool,
     sequence: Option<String>,
+    query: String,
     fragment: String,
     start_fragment: String,
 }
 
 pub(super) fn open(store: &Store, on: &Callback<Intent>) {
-    let text = store.shared_text();
+    let (text, link) = (store.shared_text(), store.link());
+    let challenge = store.challenge.map(|(challenge, _)| ("challenge", challenge.id));
+    let query = store.options.detail_in_query().into_iter().chain(challenge);
     let run = SharedRun {
         lang: store.lang.tag(),
         title: store.title(),
         text: text.as_deref(),
         settings: store.timeline().settings().write(),
-        before: store.link().before.map(|it| it.write()),
+        before: link.before.as_ref().map(|it| it.write()),
         position: store.position(),
+        is_at_result: store.is_held(),
+        has_toggled_replicas: link.page.has_toggled_replicas,
         sequence: store.cause_as_mermaid(),
-        fragment: store.link().write_whole(),
-        start_fragment: Link { at: None, ..store.link() }.write_whole(),
+        query: query.map(|(key, value)| format!("&{key}={value}")).collect(),
+        fragment: link.write_whole(),
+        start_fragment: link.at_start().write_whole(),
     };
     let opened = share_run(serde_wasm_bindgen::to_value(&run).expect("a run is plain data"));
     let on = on.clone();

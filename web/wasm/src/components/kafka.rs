@@ -21,7 +21,7 @@ fn option(kafka: KafkaVersion) -> (String, String) {
 /// A short list: the common releases and the present one. A run under a generation is offered the others as well.
 pub(super) fn common(ui: &Ui) -> Html {
     let (store, lang) = (ui.store(), ui.lang);
-    let current = store.kafka();
+    let current = store.own_kafka();
     let mut releases: Vec<_> = KafkaVersion::common().collect();
     for kafka in [current, store.scenario().kafka()] {
         if kafka.release().is_some() && !releases.contains(&kafka) {

@@ -80,11 +80,27 @@ pub(crate) fn Notices(ui: &Ui) -> Html {
     });
     html! {
         <div role="status">
+            if store.is_watching() { { watching(ui, &store) } }
             for (id, class, line) in lines { <p {class} data-testid={id} hidden={line.is_empty()}>{ &line }</p> }
             <p class="notice" hidden={result.is_none()}>
                 <span data-testid="unfinished">{ result.unwrap_or_default() }</span>{ clearer.unwrap_or_default() }
             </p>
         </div>
+    }
+}
+
+/// Says that the run of a cell or a remedy has left the user's settings alone.
+fn watching(ui: &Ui, store: &Store) -> Html {
+    let (lang, settings) = (ui.lang, store.watched_settings());
+    html! {
+        <p class="notice watching" data-testid="watching">
+            if let Some(settings) = &settings { { tradeoffs::watched_settings(lang, settings) }{ " " } }
+            { tradeoffs::own_unchanged(lang) }{ " " }
+            <span>
+                { ui.button("stop-watching", &tradeoffs::back_to_own(lang), Intent::StopWatching) }
+                if settings.is_some() { { ui.button("use-watched", &tradeoffs::use_settings(lang), Intent::UseWatchedSettings) } }
+            </span>
+        </p>
     }
 }
 

@@ -1,5 +1,6 @@
 //! The result that takes the place of the caption, and the button that leads to it and on from it.
 
+use highwater_assessment::assessment::ResultLine;
 use highwater_messages::metadata;
 use highwater_messages::{Label, capacity, moments, result as words};
 use highwater_playground::steps::Step;
@@ -20,7 +21,11 @@ use crate::store::{Offer, Standing};
 pub(crate) fn ResultLines(ui: &Ui) -> Html {
     let store = ui.store();
     let Some(lines) = store.result_lines() else { return Html::default() };
-    let is_advice = store.shown_step() == Some(Step::WhatToSet) || store.prevention().is_some();
+    let [first, second] = lines.map(in_colour);
+    if store.options.embed {
+        return html! { <div class="result" data-testid="result"><p>{ first }</p><p>{ second }</p></div> };
+    }
+    let is_advice = store.shown_step() == Some(Step::WhatToSet);
     let has_why = !is_advice
         && store.result().is_some_and(|result| result.start.is_some() || result.needs_cause());
     let cause = store
@@ -35,7 +40,6 @@ pub(crate) fn ResultLines(ui: &Ui) -> Html {
     let end = store.timeline().last();
     let remark =
         |kind| store.runs().remarks(&[kind], &store.derived().assessment.outcome, ui.lang).pop();
-    let [first, second] = lines.map(|line| html! { <><b class={severity_class(line.severity)}>{ line.lead }</b>{ " " }{ line.text }</> });
     html! {
         <div class="result" data-testid="result">
             <p>{ first }</p>
@@ -50,7 +54,7 @@ pub(crate) fn ResultLines(ui: &Ui) -> Html {
                 if offers_run_on { { " " }{ ui.button("run-on", &moments::run_on(ui.lang), Intent::RunOn) } }
             </div>
             if let Some(line) = store.result().filter(|it| it.before().is_none()).and_then(|it| it.now.group_line(ui.lang)) {
-                <div class="copies" data-testid="group-result"><b class={severity_class(line.severity)}>{ line.lead }</b>{ " " }{ line.text }</div>
+                <div class="copies" data-testid="group-result">{ in_colour(line) }</div>
             }
             if let Some(loss) = end.metadata_loss() {
                 <div class="copies" data-testid="metadata-loss">{ metadata::loss(end, loss, ui.lang).why }</div>
@@ -65,8 +69,15 @@ pub(crate) fn ResultLines(ui: &Ui) -> Html {
                 <div class="copies hint" data-testid="clients">{ clients }</div>
             }
             { for store.copies_result().map(|it| copies(ui, it)) }
+            if let Some([gain, cost]) = store.remedy_lines() {
+                <div class="remedy" data-testid="remedy"><p>{ in_colour(gain) }</p><p>{ in_colour(cost) }</p></div>
+            }
         </div>
     }
+}
+
+fn in_colour(line: ResultLine) -> Html {
+    html! { <><b class={severity_class(line.severity)}>{ line.lead }</b>{ " " }{ line.text }</> }
 }
 
 fn copies(ui: &Ui, result: CopiesResult) -> Html {
@@ -74,7 +85,7 @@ fn copies(ui: &Ui, result: CopiesResult) -> Html {
     let question = capacity::what_if(ui.lang, capacity::size(Load::MEDIUM.size));
     html! {
         <div class="copies" data-testid="copies">
-            <b class={severity_class(line.severity)}>{ line.lead }</b>{ " " }{ line.text }
+            { in_colour(line) }
             if result == CopiesResult::CopiedAtOnce && ui.store().has_changeable_cluster() {
                 { " " }{ ui.button("what-if-loaded", &question, super::load::change(Some(Load::MEDIUM))) }
             }
@@ -105,6 +116,9 @@ pub(crate) fn NextStep(ui: &Ui) -> Html {
             Intent::Set(Setting::SyncGroupOffsets, Some(1)),
         ),
         Some(Offer::Prevention) => ("prevent", moments::prevent(lang), Intent::AskForPrevention),
+        Some(Offer::Remedy(settings, name)) => {
+            ("try-settings", moments::compare_with(lang, name), Intent::Watch(*settings))
+        }
         Some(Offer::Settings(settings, name)) => {
             ("try-settings", moments::compare_with(lang, name), Intent::Try(*settings))
         }

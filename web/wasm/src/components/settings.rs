@@ -5,7 +5,6 @@ use highwater_messages::playground::Text;
 use highwater_messages::{Label, caption, menus};
 use highwater_playground::costs::Costs;
 use highwater_playground::glossary::Term;
-use highwater_playground::pair;
 use highwater_protocol::KafkaVersion;
 use highwater_protocol::control::UncleanElection;
 use highwater_protocol::produce::Acks;
@@ -53,20 +52,22 @@ pub(crate) struct DialsProps {
 #[component]
 pub(crate) fn Dials(DialsProps { ui, in_force }: &DialsProps) -> Html {
     let (store, lang) = (ui.store(), ui.lang);
-    let (config, at) = (store.config(), pair::slider_position(store.timeline()));
+    let (config, at) = (store.config(), store.own_position());
     let most = RF_MAX.max(config.brokers.len() as u8);
-    let chosen = store.overrides().acks().unwrap_or_else(|| store.timeline().acks());
+    let chosen = store.own_overrides().acks().unwrap_or_else(|| store.timeline().acks());
     let acks = [Acks::None, Acks::Leader, Acks::All].map(|acks| {
         let name = acks.name();
         ui.toggle(&format!("acks-{name}"), name, acks == chosen, choose(Setting::Acks, name))
     });
     let unclean =
         if in_force.is_unclean { UncleanElection::Enabled } else { UncleanElection::Disabled };
-    let present = store
-        .dial_settings()
-        .with_replication_factor(Some(at.rf))
-        .with_min_insync_replicas(Some(in_force.min_isr))
-        .with_unclean(Some(unclean));
+    let present = match store.dial_settings() {
+        own if store.is_watching() => own,
+        own => own
+            .with_replication_factor(Some(at.rf))
+            .with_min_insync_replicas(Some(in_force.min_isr))
+            .with_unclean(Some(unclean)),
+    };
     let costs = Costs::of(&store.compared_failures()[0], &present, lang);
     let costs = [
         (Setting::ReplicationFactor, costs.rf),
@@ -101,7 +102,7 @@ pub(crate) fn Dials(DialsProps { ui, in_force }: &DialsProps) -> Html {
         (in_force.min_isr != at.min_isr).then(|| in_force.min_isr.to_string()),
     );
     let version =
-        badge("kafka-now", (in_force.kafka != store.kafka()).then(|| in_force.kafka.label()));
+        badge("kafka-now", (in_force.kafka != store.own_kafka()).then(|| in_force.kafka.label()));
     let state = if in_force.is_unclean { Text::On } else { Text::Off };
     let unclean = badge(
         "unclean-now",

@@ -9,8 +9,9 @@ use highwater_protocol::sorting::SharedSort;
 use highwater_scenario::own_cluster::Load;
 use highwater_scenario::sweep::{Position, RF_MAX};
 use highwater_storyboard::label::{CellLabel, Severity, short_duration};
+use highwater_trials::caveats;
 use highwater_trials::stress::{BROKERS, Estimate, Fault, Trial, WEIGHT_MAX, describe_timing};
-use highwater_trials::{caveats, grid};
+use highwater_trials::table::NAMES;
 use yew::prelude::*;
 
 use super::cell::{CellButton, position_name, position_table};
@@ -29,15 +30,14 @@ pub(crate) fn StressTest(ui: &Ui) -> Html {
     if stress.has_failed {
         return html! { <p role="status" data-testid="no-grid">{ Text::GridFailed.text(lang) }</p> };
     }
-    let here = grid::slider_position(store.scenario(), store.overrides());
+    let here = store.stress_position();
     let mut positions = Position::all();
     let has_undecided = positions.any(|at| stress.trials(at).any(|(_, trial)| trial.is_undecided));
     let has_race = Position::all().any(|at| {
         stress.trials(at).any(|(_, trial)| trial.depends_on_timing || trial.loses_metadata)
     });
     let spared = stress.incidents.mix.max_faults() + 1;
-    let own = store.scenario().is_own_cluster().then(|| store.config().brokers.len() as u8);
-    let brokers = own.unwrap_or(BROKERS);
+    let brokers = store.stress_brokers();
     let single = caveats::of_stress(
         |at| stress.trials(at).map(|(_, trial)| trial).collect(),
         here.unclean,
@@ -47,6 +47,7 @@ pub(crate) fn StressTest(ui: &Ui) -> Html {
     html! {
         <section class="grid stress" data-testid="stress" aria-busy={(done < count).to_string()}>
             <h2>{ words::stress_title(lang, count) }</h2>
+            if store.is_pinned() { <p data-testid="stress-column">{ words::stress_column(lang, NAMES[store.edited_column()]) }</p> }
             if let Some(load) = store.choices().cluster.as_deref().and_then(Load::of) {
                 <p data-testid="stress-timing">{ describe_timing(load, lang) }</p>
             }
@@ -151,7 +152,9 @@ fn mix_controls(ui: &Ui, stress: &Stress) -> Html {
             </label>
         }
     };
-    let options = COUNTS.map(|count| (count.to_string(), words::incidents(lang, count))).to_vec();
+    // A link can have another number.
+    let counts = COUNTS.into_iter().chain(Some(stress.count).filter(|it| !COUNTS.contains(it)));
+    let options = Vec::from_iter(counts.map(|it| (it.to_string(), words::incidents(lang, it))));
     html! {
         <details class="mix">
             <summary data-testid="change-mix">{ words::change_mix(lang) }</summary>

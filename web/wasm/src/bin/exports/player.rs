@@ -14,7 +14,7 @@ use highwater_figure::{
 };
 use highwater_messages::Locale;
 use highwater_messages::{Label, Lang, result};
-use highwater_scenario::link::{Link, Note, OWN_TEXT, compression};
+use highwater_scenario::link::{Link, Note, OWN_TEXT, Page, View, compression};
 use highwater_scenario::model::Scenario;
 use highwater_scenario::settings::Setting;
 use highwater_scenario::{Settings, WrittenSetup};
@@ -335,7 +335,9 @@ impl Player {
     pub fn link(&self, scene: usize, slug: Option<String>, text: &str) -> String {
         let (run, comparison) = (self.run(), self.figure.comparison());
         let at = run.scenes().get(scene).map_or(0, |scene| scene.position);
+        let is_result = self.figure.result().is_some_and(|(result, _)| result == scene);
         Link {
+            page: Page { view: is_result.then_some(View::Result), ..Page::default() },
             text: slug.is_none().then(|| text.into()),
             before: comparison.map(ComparedTakes::written_before),
             ..Link::to(slug.as_deref().unwrap_or(OWN_TEXT), run.timeline(), at)
