@@ -24,7 +24,8 @@ impl Contrast {
         let scenario = run.model();
         let sides = scenario.contrast()?;
         let (setting, _) = sides[0].iter().next()?;
-        let played = scenario.effective_settings(settings).with_acks(Some(run.acks()));
+        let acks = settings.acks().unwrap_or_else(|| run.acks());
+        let played = scenario.effective_settings(settings).with_acks(Some(acks));
         let side = |written: Settings| Side {
             value: match written.generation() {
                 Some(generation) => generation.known_release().to_string(),

@@ -84,6 +84,7 @@ fn a_remedy_stands_beside_the_result_and_its_run_leaves_the_settings_alone() {
     let (asked, Offer::Remedy(settings, _)) = (seen(&store), store.offer()) else { panic!() };
     store.apply(Intent::Watch(*settings));
     assert!(store.kafka() != kafka && store.own_kafka() == kafka && store.before_run().is_some());
+    assert_eq!(store.contrast().unwrap().sides.map(|side| side.is_shown), [true, false]);
     store.apply(Intent::StopWatching);
     assert_eq!(seen(&store), asked);
 

@@ -125,6 +125,8 @@ test("on a phone, a library scenario opens on its caption and leads to what woul
   await shows(page, "remedy", /With min.insync.replicas=2: no record is lost.*In other failures/);
   await page.getByTestId("try-settings").tap();
   await shows(page, "before-heading", "min.insync.replicas=1");
+  await page.getByTestId("side-1").and(page.locator("[aria-pressed=true]")).waitFor();
+  await page.getByTestId("use-watched").tap();
   await page.getByTestId("side-2").and(page.locator("[aria-pressed=true]")).waitFor();
 });
 

@@ -30,7 +30,7 @@ export const GUIDE_QUESTIONS: Record<string, Record<Lang, string>> = {
   queries: { en: "Why did an event of my run happen?", ko: "실행에서 어떤 이벤트가 왜 일어났나요?" },
   releases: { en: "What changes when I upgrade?", ko: "업그레이드하면 무엇이 바뀌나요?" },
   "scenario-guide": { en: "How do I write my own scenario?", ko: "시나리오는 어떻게 작성하나요?" },
-  snapshot: { en: "How does Highwater connect to a running cluster?", ko: "실행 중인 클러스터에는 어떻게 연결하나요?" },
+  snapshot: { en: "How does Highwater read a running cluster with TLS or SASL?", ko: "실행 중인 클러스터에는 어떻게 연결하나요?" },
   tutorial: { en: "How do I put a figure into a blog post?", ko: "블로그 글에 그림을 넣으려면 어떻게 하나요?" },
   writing: { en: "How do I share or publish a note?", ko: "노트는 어떻게 공유하거나 게시하나요?" },
 };

@@ -86,7 +86,7 @@ impl Store {
 
     /// The side of the scenario's contrast that a single run does not show.
     fn other_side(&self) -> Option<Offer<'_>> {
-        if self.before_run().is_some() {
+        if self.before_run().is_some() || self.is_watching() {
             return None;
         }
         let side = self.contrast()?.sides.into_iter().rfind(|side| !side.is_shown)?;
@@ -96,7 +96,7 @@ impl Store {
     /// The switch of a scenario with a `contrast`.
     #[must_use]
     pub fn contrast(&self) -> Option<Contrast> {
-        Contrast::of(&self.runs.now, &self.choices.settings)
+        Contrast::of(&self.runs.now, &self.own_overrides())
     }
 
     /// Whether the user has done nothing but press "Crash the leader" once.

@@ -116,12 +116,8 @@ impl Store {
 
     /// Changes the settings as one press of a control does.
     pub(super) fn try_settings(&mut self, settings: Settings) {
-        // Of a watched run's settings, only the pressed one becomes the user's own.
-        let shown = self.choices.settings;
         self.replay_in_own_settings();
         let present = self.choices.settings;
-        let pressed = Setting::ALL.iter().filter(|it| settings.get(**it) != shown.get(**it));
-        let settings = pressed.fold(present, |all, it| all.with(*it, settings.get(*it)));
         let is_changed = |setting: &Setting| settings.get(*setting) != present.get(*setting);
         if let Some(setting) = Setting::ALL.iter().copied().find(is_changed) {
             self.last_set = None;

@@ -23,6 +23,8 @@ pub(crate) fn Notices(ui: &Ui) -> Html {
     let (store, lang) = (ui.store(), ui.lang);
     let result = match store.timeline().script_end() {
         ScriptEnd::Finished if let Some(reason) = store.runs().no_effect(lang) => Some(reason),
+        // An embedded page has room for its result or for this sentence.
+        ScriptEnd::Finished if store.result_lines().is_some() => None,
         ScriptEnd::Finished => store.change().filter(|_| store.result().is_none()).map(|change| {
             // "Nothing is lost" would read as a verdict on the setting.
             let is_untested =
