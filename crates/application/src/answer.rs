@@ -3,8 +3,8 @@
 use std::cmp::Reverse;
 
 use highwater_assessment::{Block, Line, markdown};
-use highwater_cluster_check::Harm;
 use highwater_cluster_check::cluster::{self, Progress};
+use highwater_cluster_check::{Harm, files};
 use highwater_messages::{Lang, my_app as words};
 use serde::{Deserialize, Serialize};
 
@@ -159,12 +159,13 @@ fn findings(
         )
     }));
     let sections = cluster.iter().flat_map(|it| &it.explanation).flat_map(|it| &it.sections);
-    all.extend(sections.take(SECTIONS_MAX).map(|it| {
-        finding(
-            Part::Files,
-            it.harm,
-            words::in_source(request.lang, &it.source, it.worst_finding()),
-        )
+    all.extend(sections.filter(|it| it.harm > Harm::None).take(SECTIONS_MAX).map(|it| {
+        // A log's finding names its partition.
+        let text = match it.kind {
+            files::Kind::Log => it.worst_finding().to_owned(),
+            _ => words::in_source(request.lang, &it.source, it.worst_finding()),
+        };
+        finding(Part::Files, it.harm, text)
     }));
     let is_refused =
         request.cluster.has_planned_change() && topics.is_some_and(|(_, it)| !it.passes);

@@ -51,7 +51,10 @@ impl Page {
     }
 
     fn finding(&self, Finding { part, harm, text }: &Finding) -> Html {
-        let (lang, mark) = (self.lang, Mark::of_harm(*harm));
+        let application =
+            self.documents.application.iter().flatten().find(|_| *part == Part::Application);
+        let (lang, mark) =
+            (self.lang, application.map_or(Mark::of_harm(*harm), |it| Mark::Risk(it.risk)));
         let subject = if *part == Part::Application {
             my_app::about_application(lang)
         } else {
