@@ -6,6 +6,7 @@ use highwater_assessment::changed::Change;
 use highwater_assessment::comparison::Comparison;
 use highwater_messages::Lang;
 use highwater_protocol::produce::Acks;
+use highwater_scenario::concept::Detail;
 use highwater_scenario::model::Scenario;
 use highwater_scenario::settings::{Kind, Setting};
 use highwater_scenario::sweep::RF_MAX;
@@ -26,12 +27,19 @@ impl Figure {
     /// Returns `None` and changes nothing if the scenario can't start with them.
     pub fn change_settings(&mut self, changed: Settings, lang: Lang) -> Option<String> {
         let before = self.take()?.timeline();
-        let settings = changed.over(before.settings()).without_defaults(&self.scenario);
+        let settings = self.fewest(changed.over(before.settings()));
         let figure = Figure::divided(Rc::clone(&self.scenario), settings, self.division);
         let now = figure.take()?.timeline();
         let sentence = Change::new(before, now).headline(lang);
         *self = figure;
         Some(sentence)
+    }
+
+    /// The settings without the scenario's own. With none left, a figure would open on the side that its text shows.
+    fn fewest(&self, settings: Settings) -> Settings {
+        let fewest = settings.without_defaults(&self.scenario);
+        let shows_side = self.scenario.details().iter().any(|it| matches!(it, Detail::Side(_)));
+        if shows_side && fewest == Settings::NONE { settings } else { fewest }
     }
 
     /// Changes a setting as a control does: the run before the first change stays beside the new one.
@@ -48,11 +56,8 @@ impl Figure {
         {
             settings = settings.with_acks(before.settings().acks());
         }
-        let mut figure = Figure::divided(
-            Rc::clone(&self.scenario),
-            settings.without_defaults(&self.scenario),
-            self.division,
-        );
+        let mut figure =
+            Figure::divided(Rc::clone(&self.scenario), self.fewest(settings), self.division);
         figure.compare_with(Some(Setup::of(before)));
         let now = figure.take()?.timeline();
         let needs_sentence =
@@ -94,13 +99,7 @@ impl Figure {
     #[must_use]
     pub fn text_on_side(&self, text: &str) -> String {
         let sides = sides::of(&self.scenario, &Settings::NONE);
-        if sides::opening(&self.scenario, &Settings::NONE, &sides).unwrap_or(0) == self.side {
-            return text.to_owned();
-        }
-        // The last `show` decides.
-        let last = block::lines_of(text, "show").last().or(block::line_of(text, "cluster"));
-        let statement = if self.side == 0 { "show first-side" } else { "show second-side" };
-        block::with_lines_replaced(text, &[], last.map_or(1, |line| line + 1), Some(statement))
+        block::with_side(text, self.side, sides.iter().position(|it| it.is_chosen).unwrap_or(0))
     }
 
     /// Where the controls stand.

@@ -3,6 +3,7 @@
 use highwater_figure::Figure;
 use highwater_messages::Lang;
 use highwater_scenario::Settings;
+use highwater_scenario::block::Reference;
 use highwater_scenario::library;
 use highwater_scenario::model::Scenario;
 use highwater_scenario::settings::Setting;
@@ -27,6 +28,25 @@ fn a_slider_keeps_the_selected_side_and_the_other_sliders() {
             assert_eq!(current(&figure), expected, "{}", figure.model().slug());
         }
     }
+}
+
+#[test]
+fn a_block_that_names_a_library_figure_keeps_its_side_until_a_control_leaves_it() {
+    let (block, library) =
+        ("scenario acks-min-isr\ncontrols min", library::text("acks-min-isr").unwrap());
+    let open = |text: &str| {
+        Figure::parse(&Reference::read(text).unwrap().resolve(&library), Settings::NONE).unwrap()
+    };
+    let mut figure = open(block);
+    let (own, minimum) = (figure.side(), figure.played_values(Setting::MinInsyncReplicas));
+    figure.choose(1 - own);
+    let text = figure.text_on_side(block);
+    let mut figure = open(&text);
+    assert_eq!((figure.side(), text.lines().count()), (1 - own, 3));
+
+    figure.move_control(settings(&format!("min={}", minimum[0])), Lang::En);
+    assert_eq!(figure.played_values(Setting::MinInsyncReplicas), minimum);
+    assert_eq!(figure.text_on_side(&text), block);
 }
 
 #[test]

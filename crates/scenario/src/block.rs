@@ -66,32 +66,65 @@ pub fn with_title(text: &str, title: &str) -> String {
     with_lines_replaced(text, &own, place, (!title.is_empty()).then_some(&statement))
 }
 
-/// A text that names a figure of the library: `scenario NAME`, and optionally a `controls` line.
+/// The words of `show` for the sides of a switch.
+const SIDES: [&str; 2] = ["first-side", "second-side"];
+
+/// The text with one `show` for the side on which it opens, from 0. The side of its own settings needs none.
+#[must_use]
+pub fn with_side(text: &str, side: usize, own_side: usize) -> String {
+    let shows = Vec::from_iter(statements(text).filter(|(_, head, _)| *head == "show"));
+    let (replaced, others): (Vec<_>, Vec<_>) =
+        shows.iter().copied().partition(|it| SIDES.contains(&it.2));
+    let is_needed = side != own_side
+        || others.iter().any(|(.., details)| SIDES.iter().any(|it| details.contains(it)));
+    // The last `show` decides.
+    let last = shows.last().map(|it| it.0).or(line_of(text, "cluster"));
+    let place = last.or(statements(text).last().map(|it| it.0)).map_or(1, |line| line + 1);
+    let statement = format!("show {}", SIDES[side.min(1)]);
+    let replaced = Vec::from_iter(replaced.iter().map(|(line, ..)| *line));
+    with_lines_replaced(text, &replaced, place, is_needed.then_some(&statement))
+}
+
+/// A text that names a figure of the library: `scenario NAME`, and optionally a `controls` line and a `show` with a side.
 pub struct Reference<'a> {
     /// The name, which the library may not have.
     pub name: &'a str,
     /// The controls that replace those of the library's text.
     pub controls: Option<&'a str>,
+    side: Option<&'a str>,
 }
 
 impl Reference<'_> {
     /// Returns `None` for a text with any other statement.
     #[must_use]
     pub fn read(text: &str) -> Option<Reference<'_>> {
-        match Vec::from_iter(statements(text).take(3))[..] {
-            [(_, "scenario", name)] => Some(Reference { name, controls: None }),
-            [(_, "scenario", name), (_, "controls", names)] if !names.is_empty() => {
-                Some(Reference { name, controls: Some(names) })
+        let mut statements = statements(text);
+        let (_, "scenario", name) = statements.next()? else { return None };
+        let mut reference = Reference { name, controls: None, side: None };
+        for (_, head, rest) in statements {
+            match head {
+                "controls" if reference.controls.is_none() && !rest.is_empty() => {
+                    reference.controls = Some(rest);
+                }
+                "show" if reference.side.is_none() && SIDES.contains(&rest) => {
+                    reference.side = Some(rest);
+                }
+                _ => return None,
             }
-            _ => None,
         }
+        Some(reference)
     }
 
     /// The text to play, given the library's text.
     #[must_use]
     pub fn resolve(&self, library_text: &str) -> String {
-        self.controls
-            .map_or_else(|| library_text.to_owned(), |names| with_controls(library_text, names))
+        let text = self
+            .controls
+            .map_or_else(|| library_text.to_owned(), |names| with_controls(library_text, names));
+        match self.side {
+            Some(side) => with_setup_line(&text, &format!("show {side}")),
+            None => text,
+        }
     }
 }
 
