@@ -2,6 +2,7 @@
 
 import { element, oncePerFrame, styleSheet } from "./dom.ts";
 import { findBlocks } from "./markup.ts";
+import { OPTIONS } from "./options.ts";
 import { connectProse } from "./prose.ts";
 
 /** The roots of pages that Vue or React hydrates. Hydration fails if an element has been added to them. */
@@ -56,9 +57,10 @@ function mountBeside(figure: HTMLElement, container: HTMLElement): Mounted {
 
 function mount(pre: HTMLElement, container: HTMLElement, source: string): Mounted {
   const figure = element("highwater-figure", { "data-block": "", "data-source": source });
-  for (const name of ["lang", "theme"]) {
+  for (const name of OPTIONS) {
     const value = pre.closest(`[data-highwater-${name}]`)?.getAttribute(`data-highwater-${name}`);
-    if (value) figure.setAttribute(name, value);
+    // An empty `before` or `controls` has a meaning.
+    if (value || (value === "" && ["before", "controls"].includes(name))) figure.setAttribute(name, value);
   }
   const useShadow = container.localName === "div" && container.closest(HYDRATED);
   return (useShadow ? mountInShadow : mountBeside)(figure, container);

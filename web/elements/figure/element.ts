@@ -158,11 +158,6 @@ export class FigureElement extends HTMLElement implements HighwaterFigure {
     this.go(scene);
   }
 
-  /** For the Write page, which publishes the run that is shown: the text counts its scenes from now on. */
-  keepShownRun(): void {
-    if (this.playback) this.playback.textSide = this.playback.outline.side;
-  }
-
   /** Selects a side of the switch, counted from 0. */
   choose(side: number): void {
     this.whenLoaded(() => this.playback?.choose(side));
@@ -277,7 +272,9 @@ export class FigureElement extends HTMLElement implements HighwaterFigure {
     const [settings, before, side, scene, moment] = ["settings", "before", "side", "scene", "moment"].map((name) => this.getAttribute(name) ?? undefined);
     // Vue treats `controls` as a boolean attribute and drops its value.
     const controls = this.getAttribute("controls") ?? this.getAttribute("data-controls") ?? source.controls;
-    return { settings, before, side, scene, moment, controls };
+    // As in a whole text, settings take the place of a `show`.
+    const shown = source.shownSide && !settings ? (source.shownSide === "first-side" ? "1" : "2") : undefined;
+    return { settings, before, side: side ?? shown, scene, moment, controls };
   }
 
   private tryToOpen(prepared: Prepared): void {

@@ -40,7 +40,8 @@ export function containInput(root: ShadowRoot, frame: HTMLElement): void {
   }
   new MutationObserver(() => {
     if (!focused || (focused.isConnected && !focused.matches(":disabled, [hidden] *"))) return;
-    if (root.activeElement === focused || document.activeElement === document.body) frame.focus({ preventScroll: true });
+    // A figure in a frame doesn't take the focus back from the page around it.
+    if (document.hasFocus() && (root.activeElement === focused || document.activeElement === document.body)) frame.focus({ preventScroll: true });
     focused = null;
   }).observe(frame, { childList: true, subtree: true, attributeFilter: ["disabled", "hidden"] });
 }

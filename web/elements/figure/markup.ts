@@ -21,7 +21,7 @@ const LANGUAGE_LOST = [
   ":not([class*=highlight]) > div:is(.highlight, .codehilite):is(.language-text, :not([class*=language-])):not(:has([data-lang]))",
 ].join();
 
-const LINE_NUMBERS = `.lineno, .linenos, .line-numbers-wrapper, .line-numbers-rows, .gutter, .rouge-gutter, .ln, .lnt,
+export const LINE_NUMBERS = `.lineno, .linenos, .line-numbers-wrapper, .line-numbers-rows, .gutter, .rouge-gutter, .ln, .lnt,
   .hljs-ln-numbers, span[style*="user-select:none"], span[style*="user-select: none"]`;
 /** Parts of a block that the author didn't write. */
 const DECORATION = `${LINE_NUMBERS}, button, span.lang, .code-toolbar > .toolbar, script, style`;

@@ -1,7 +1,7 @@
 // Draws and animates a figure's SVG.
 
 import { element } from "./dom.ts";
-import type { FigureLink } from "./link.ts";
+import { type FigureLink, isLabelOf, LABELLED } from "./link.ts";
 import type { ScenePlayer } from "./stored/player.ts";
 
 /** The marks that the keyboard can reach. */
@@ -63,14 +63,13 @@ export class Picture {
     this.lightUp();
   }
 
-  /** A broker or a record is found by its label, which a stored picture has too. A long name has an ellipsis, and then its whole number. */
+  /** A broker or a record is found by its label, which a stored picture has too. */
   private lightUp(): void {
     for (const part of this.root.querySelectorAll(".pointed")) part.classList.remove("pointed");
     if (!this.pointed) return;
     const { kind, value } = this.pointed;
-    for (const label of this.root.querySelectorAll(kind === "record" ? ".c > text" : ".d-row > text")) {
-      const [start, end] = label.textContent.replace(/^(Broker|브로커) |^#/, "").split("…") as [string, string?];
-      if (end === undefined ? value === start : value.startsWith(start) && ["", /\d*$/.exec(value)?.[0]].includes(end)) label.parentElement?.classList.add("pointed");
+    for (const label of this.root.querySelectorAll(`.${kind === "record" ? LABELLED.record : LABELLED.broker} > text`)) {
+      if (isLabelOf(label.textContent, value)) label.parentElement?.classList.add("pointed");
     }
   }
 

@@ -117,6 +117,8 @@ export class Playback {
 
   choose(side: number): void {
     this.handover?.leaveScene();
+    // The other side has no run beside it, and neither has this one when the reader returns.
+    if (this.outline.before !== undefined && side !== this.outline.side) this.textSide = undefined;
     this.player.choose(side);
     this.reload();
     this.show(true);

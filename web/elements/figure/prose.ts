@@ -3,7 +3,7 @@
 import { decoded } from "../../publish/note/addresses.ts";
 import { ancestors, oncePerFrame, styleSheet } from "./dom.ts";
 import { connectedFigures, type FigureElement } from "./element.ts";
-import { type FigureLink, figureLink } from "./link.ts";
+import { type FigureLink, figureLink, figureOf } from "./link.ts";
 import css from "./prose.css";
 
 /** So much of a list stays visible beside the figure when that arrives or leaves. */
@@ -27,15 +27,6 @@ const precedes = (first: Node, second: Node) => Boolean(first.compareDocumentPos
 /** The figure, or the element of the page in whose shadow root it is. */
 const hostOf = (figure: FigureElement) => (ancestors(figure).find((ancestor) => ancestor.getRootNode() === document) ?? figure) as HTMLElement;
 
-/** The next figure of a link's section, or else the one before the link. */
-function figureOf(link: Element, isAbove: boolean, figures: FigureElement[], headings: Element[]): FigureElement | undefined {
-  const next = figures.find((figure) => precedes(link, hostOf(figure)));
-  const previous = figures.filter((figure) => precedes(hostOf(figure), link)).at(-1);
-  if (!next || !previous) return next ?? previous;
-  const hasHeading = (first: Node, second: Node) => headings.some((heading) => precedes(first, heading) && precedes(heading, second));
-  return isAbove || (hasHeading(link, hostOf(next)) && !hasHeading(hostOf(previous), link)) ? previous : next;
-}
-
 /** Finds the links of the page again. An anchor that the page has keeps its meaning. */
 export function connectProse(): void {
   for (const { item, figure } of connections.values()) {
@@ -54,7 +45,7 @@ export function connectProse(): void {
   const figures = [...connectedFigures].sort((first, second) => (precedes(hostOf(first), hostOf(second)) ? -1 : 1));
   const headings = [...document.querySelectorAll("h1, h2, h3, h4, h5, h6")];
   for (const { element, link } of links) {
-    const figure = figureOf(element, link.isAbove, figures, headings);
+    const figure = figures[figureOf<Element>(element, link.isAbove, figures.map(hostOf), headings, precedes)] as FigureElement | undefined;
     if (!figure) continue;
     const connection = { ...link, figure, item: (link.kind === "scene" ? element.closest("li") : null) ?? element };
     // A step with a circled number needs no bullet.

@@ -10,8 +10,9 @@ export interface Source {
   text: string;
   /** Set for a scenario of the library. */
   slug?: string;
-  /** The controls of a block that names a library figure. */
+  /** The controls and the side of a block that names a library figure. */
   controls?: string;
+  shownSide?: string;
   lang: "ko" | "en";
 }
 
@@ -27,7 +28,7 @@ export function decodeSource(encoded: string): string {
 async function resolveReference(source: Source): Promise<Source> {
   const reference = libraryReference(source.text);
   if (!reference) return source;
-  return loadText(`scenario-${reference.name}`).then((text) => ({ ...source, text, slug: reference.name, controls: reference.controls }), () => source);
+  return loadText(`scenario-${reference.name}`).then((text) => ({ ...source, text, slug: reference.name, controls: reference.controls, shownSide: reference.side }), () => source);
 }
 
 function slugOf(figure: HTMLElement): string {
@@ -59,10 +60,10 @@ export async function readStored(figure: HTMLElement, text: string, lang: Source
   if (hasInlineModule() || figure.hasAttribute("before")) return undefined;
   const inline = figure.getAttribute(scenesAttribute(lang));
   const hasOtherSource = figure.hasAttribute("data-compressed") || figure.getAttribute("src");
-  const reference = text || hasOtherSource ? libraryReference(text) : { name: slugOf(figure), controls: undefined };
+  const reference = text || hasOtherSource ? libraryReference(text) : { name: slugOf(figure) };
   const json = reference ? await loadText(scenesAsset(lang, reference.name)) : inline && await gunzipText(inline);
   if (!json) return undefined;
   const scenes = JSON.parse(json) as StoredScenes;
   if (scenes.build !== BUILD_ID || (!reference && scenes.text.trim() !== text)) return undefined;
-  return { source: { text: scenes.text, lang, slug: reference?.name, controls: reference?.controls }, scenes };
+  return { source: { text: scenes.text, lang, slug: reference?.name, controls: reference?.controls, shownSide: reference?.side }, scenes };
 }

@@ -164,12 +164,14 @@ function checkOutputsDiffer(sources: Source[]): void {
 
 /** Reports every problem, and returns the page of a note without errors. */
 async function pageOfNote(file: string, overrides: Attributes, choices: NoteChoices): Promise<string | undefined> {
-  const { readNote } = await import("./note.ts");
+  const { readNote, reportLinks } = await import("./note.ts");
   const note = readNote(file, choices);
   if (!note) return undefined;
   const lang = overrides.lang ?? note.lang;
   const figures = note.blocks.flatMap((block) => compileBlock(block, file, { defaults: { lang: lang.startsWith("ko") ? "ko" : "en" }, overrides }) ?? []);
-  return process.exitCode ? undefined : notePage(note, lang, figures);
+  if (process.exitCode) return undefined;
+  reportLinks(note, figures, file);
+  return notePage(note, lang, figures);
 }
 
 async function pageOfScenario(name: string, overrides: Attributes): Promise<string | undefined> {

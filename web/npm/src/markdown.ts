@@ -8,7 +8,7 @@ import { NoteWithPictures } from "../../publish/note/with-pictures.ts";
 import { zip } from "../../publish/note/zip.ts";
 import type { Block } from "./blocks.ts";
 import type { CompiledFigure } from "./compile.ts";
-import { type NoteChoices, readNote } from "./note.ts";
+import { type NoteChoices, readNote, reportLinks } from "./note.ts";
 import { save } from "./output.ts";
 import { createPainter } from "./painter.ts";
 
@@ -29,6 +29,7 @@ export async function writeMarkdown(file: string, { output, lang, narrow = false
   const language = lang ?? (note.lang.startsWith("ko") ? "ko" : "en");
   const figures = note.blocks.flatMap((block) => compile(block, language) ?? []);
   if (process.exitCode) return;
+  reportLinks(note, figures, file);
   await exported.addNote({ ...note, blocks: note.blocks.map((block) => ({ ...block, text: cleanText(block.text) })) }, figures, language);
   // An author goes on editing the Markdown, so an earlier export is not replaced unasked.
   save(new Map(/\.zip$/i.test(place) ? [[place, zip(exported.files)]] : [...exported.files].map(([path, content]) => [join(place, path), content])), force);

@@ -7,4 +7,6 @@ export const loadNoteBundle = () => load("note.js") as Promise<typeof import("./
 
 export const loadArchiveBundle = () => load("note-archive.js") as Promise<typeof import("./note/archive.ts")>;
 
+export const loadPasteBundle = () => load("note-paste.js") as Promise<typeof import("./note/paste.ts")>;
+
 export const loadSearchBundle = () => load("search.js") as Promise<typeof import("../search/main.ts")>;

@@ -106,6 +106,14 @@ export class Drafts {
     return [...stored, ...this.unsaved.values()].sort((a, b) => b.updated - a.updated);
   }
 
+  /** The name, with a number if a draft has it already. */
+  unusedName(name: string): string {
+    const taken = this.list().map(draftName);
+    let unused = name;
+    for (let number = 2; taken.includes(unused); number += 1) unused = `${name} (${number})`;
+    return unused;
+  }
+
   /** The draft with this text, or a new one. */
   withText(text: string, note?: NoteData): Draft {
     return this.list().find((draft) => contentOf(draft) === contentOf({ text, note })) ?? newDraft(text, note);

@@ -13,6 +13,7 @@ import { normalizeLines } from "../../publish/note/encoding.ts";
 import { restoreBlocks } from "../../publish/note/stored-block.ts";
 import { frontMatterOf, looksLikeNote } from "../../publish/note/syntax.ts";
 import { format, withCode } from "../../publish/share/text.ts";
+import { formattedText } from "./clipboard.ts";
 import css from "./editor.css";
 import { type LanguageService, rehighlight, scenarioLanguage } from "./language.ts";
 import { helpFor, messages } from "./messages.ts";
@@ -32,10 +33,12 @@ interface Listeners {
   change: (text: string) => void;
   /** There is no report for a blank scenario. */
   check: (text: string) => Report | undefined;
-  /** Markdown was pasted into a scenario. */
-  pastedNote: (text: string) => void;
+  /** Markdown was pasted into a scenario. `html` is the same text with its formatting. */
+  pastedNote: (text: string, html?: string) => void;
   /** Other text was pasted into a scenario, and is not inserted yet. */
-  pastedProse: (text: string) => void;
+  pastedProse: (text: string, html?: string) => void;
+  /** Formatted text was pasted into a note, and is not inserted yet. */
+  pastedFormatted: (text: string, html: string) => unknown;
   pastedFiles: (files: File[]) => unknown;
   cursor: (line: number) => void;
   tooLong: () => void;
@@ -132,6 +135,13 @@ export class Editor {
     this.focus();
   }
 
+  /** Replaces the selection. Several lines get blank lines around them, so that their first and last block stay apart from the text. */
+  insertMarkdown(markdown: string): void {
+    const { from, to } = this.view.state.selection.main;
+    const gap = (side: string, end: RegExp) => (markdown.includes("\n") && side.trim() ? "\n\n".slice(end.exec(side)?.[0].length) : "");
+    this.insert(gap(this.text.slice(0, from), /\n{0,2}$/) + markdown + gap(this.text.slice(to), /^\n{0,2}/));
+  }
+
   /** Changes only what differs, so that the cursor stays in its place, unless it goes to the end of `cursorLine`. It is one step for undo. */
   replaceText(text: string, cursorLine?: number): void {
     const old = this.text;
@@ -152,23 +162,30 @@ export class Editor {
   insertBlock(block: string, endOf = (_: string[], index: number) => index): void {
     const { doc, selection } = this.view.state;
     const cursor = Math.max(selection.main.head || doc.length, frontMatterOf(this.text).length);
-    const fences = [...this.text.matchAll(FENCED_BLOCK)].map(({ index, 0: fence }) => ({ from: index, to: index + fence.length }));
-    const fence = fences.find(({ from, to }) => from <= cursor && cursor <= to);
+    const fence = this.fences.find(({ from, to }) => from <= cursor && cursor <= to);
     const end = fence ? doc.lineAt(fence.to) : doc.line(endOf(this.text.split("\n"), doc.lineAt(cursor).number - 1) + 1);
     const insert = `${end.length > 0 ? "\n" : ""}${doc.length > 0 ? "\n" : ""}${block}\n`;
     this.view.dispatch({ changes: { from: end.to, insert }, selection: { anchor: end.to + insert.length }, scrollIntoView: true });
     this.focus();
   }
 
+  private get fences(): { from: number; to: number }[] {
+    return [...this.text.matchAll(FENCED_BLOCK)].map(({ index, 0: fence }) => ({ from: index, to: index + fence.length }));
+  }
+
   /** Returns whether the page has taken what was pasted. */
   private forwardPaste(clipboard: DataTransfer, isNote: boolean): boolean {
     const text = clipboard.getData("text/plain");
+    const cursor = this.view.state.selection.main.from;
+    const isInCode = isNote && this.fences.some(({ from, to }) => from < cursor && cursor < to);
+    const html = isInCode ? undefined : formattedText(clipboard.getData("text/html"));
     // Office programs also offer copied text as a picture.
     if (clipboard.files.length > 0 && (!text || text.includes(clipboard.files[0].name))) this.listeners.pastedFiles([...clipboard.files]);
     else if (text.length > MAX_LENGTH) this.listeners.tooLong();
+    else if (isNote && html) this.listeners.pastedFormatted(normalizeLines(text), html);
     else if (isNote || MARKDOWN_BLOCK.test(text)) return false;
-    else if (looksLikeNote(text)) this.listeners.pastedNote(normalizeLines(text));
-    else if (looksLikeProse(normalizeLines(text))) this.listeners.pastedProse(normalizeLines(text));
+    else if (looksLikeNote(text)) this.listeners.pastedNote(normalizeLines(text), html);
+    else if (looksLikeProse(normalizeLines(text))) this.listeners.pastedProse(normalizeLines(text), html);
     else return false;
     return true;
   }

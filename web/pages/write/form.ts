@@ -1,22 +1,35 @@
 // The form beside a preview: a figure's names, its scenes and its controls. Every change goes into the text.
 
-import { editFigure, type FigureEdit, figureForm, type Form, Player, rename } from "wasm:editor";
+import { editFigure, type FigureEdit, figureForm, type Form, type Names, type Outline, Player, rename } from "wasm:editor";
 
 import { CONTROL_NAMES } from "../../elements/figure/controls.ts";
 import { type Content, element } from "../../elements/figure/dom.ts";
-import { usePlayer } from "../../elements/figure/open.ts";
+import { type FigureAttributes, usePlayer } from "../../elements/figure/open.ts";
+import { resolveReference } from "../../publish/note/library.ts";
 import { format } from "../../publish/share/text.ts";
 import { lang, messages } from "./messages.ts";
+
+/** What an edit means for the text around the figure. */
+export interface FormChange {
+  /** Counted from 1. */
+  addedScene?: number;
+  /** Each list has the same order in both. */
+  renamed?: { from: Names; to: Names };
+  /** Whether the statements now say on which side the figure opens. */
+  hasSide?: boolean;
+}
 
 /** The scenario that the form edits. */
 export interface FormTarget {
   text: string;
   /** The text of the library figure that it names. */
   libraryText?: string;
-  /** The side that the author sees, from 0. */
+  /** The side that the author sees, from 0. By default it is the one on which the figure opens. */
   side?: number;
-  /** Replaces the text, and shows the form again. `addedScene` counts from 1. Returns a warning that the change has brought. */
-  apply: (text: string, addedScene?: number) => Content | undefined;
+  /** The options of its block. */
+  attributes?: FigureAttributes;
+  /** Replaces the text, and shows the form again. Returns a warning that the change has brought. */
+  apply: (text: string, change: FormChange) => Content | undefined;
 }
 
 const field = (label: string, ...controls: HTMLElement[]) => element("label", {}, element("span", {}, label), ...controls);
@@ -30,7 +43,12 @@ const shortened = (text: string) => (text.length > 70 ? `${text.slice(0, 69)}…
 
 export const sceneOptions = (scenes: string[]): HTMLElement[] => scenes.map((text, index) => element("option", { value: String(index + 1) }, `${index + 1}. ${shortened(text)}`));
 
-const withPlayer = <Result>(text: string, use: (player: Player) => Result) => usePlayer(Player, text, {}, lang, use);
+const withPlayer = <Result>(text: string, use: (player: Player) => Result, attributes: FigureAttributes = {}) => usePlayer(Player, text, attributes, lang, use);
+
+function outlineOf({ text, libraryText, attributes = {} }: FormTarget): Outline {
+  const figure = resolveReference(text, attributes, libraryText);
+  return withPlayer(figure.text, (player) => player.outline(), figure.attributes);
+}
 
 export class FigureForm {
   private readonly title = element("input", { name: "title" });
@@ -67,7 +85,7 @@ export class FigureForm {
     });
     this.scenes.addEventListener("toggle", () => this.show(this.shown?.target));
     this.controls.addEventListener("change", () => this.edit(this.controls, () => ({ controls: this.boxes.filter(({ checked }) => checked).map(({ value }) => value).join() })));
-    this.side.addEventListener("change", () => this.chooseSide());
+    this.side.addEventListener("change", () => this.chooseSide(this.side.selectedIndex));
     this.opening.addEventListener("change", () => this.edit(this.scenes, ({ side }) => ({ open: { side, scene: this.opening.selectedIndex } })));
     this.events.addEventListener("change", () => {
       const event = this.shown?.form.events[this.events.selectedIndex - 1];
@@ -79,7 +97,12 @@ export class FigureForm {
 
   /** Without a target, or for a text with errors, the form is hidden. */
   show(target?: FormTarget): Form | undefined {
-    const form = target && figureForm(target.text, target.libraryText, target.side, this.scenes.open, lang);
+    const { side, settings, before, scene } = target?.attributes ?? {};
+    // Options can give the figure other scenes than its statements have, and the statements can't edit those.
+    const outline = target && (side ?? settings ?? before ?? scene) !== undefined ? outlineOf(target) : undefined;
+    const form = target && figureForm(target.text, target.libraryText, target.side ?? outline?.side, this.scenes.open, lang);
+    if (form && outline) form.scenes = outline.scenes.map(({ lead, rest }) => lead + rest);
+    this.scenes.hidden = (settings ?? before ?? scene) !== undefined;
     const isNewText = target?.text !== this.shown?.target.text;
     if (isNewText) this.status.remove();
     this.shown = target && form && { target, form };
@@ -88,7 +111,7 @@ export class FigureForm {
     // The same text is shown again when its preview loads, and the author may be typing a name by then.
     if (isNewText) this.showNames(form);
     for (const box of this.boxes) box.checked = form.controls.includes(box.value);
-    if (this.scenes.open) this.showSides(target.libraryText ?? target.text);
+    if (this.scenes.open) this.showSides(target);
     this.opening.replaceChildren(...sceneOptions(form.scenes.slice(0, form.hasResult ? -1 : undefined)));
     this.opening.selectedIndex = form.opening;
     const groups = [...new Set(form.events.map(({ scene }) => scene))].map((scene) => {
@@ -99,21 +122,19 @@ export class FigureForm {
     return form;
   }
 
-  private showSides(text: string): void {
-    const { sides, side } = withPlayer(text, (player) => player.outline());
+  private showSides(target: FormTarget): void {
+    const { sides, side } = outlineOf(target);
     this.side.replaceChildren(...sides.map((name) => element("option", {}, name)));
     this.side.selectedIndex = side;
     this.sideField.hidden = sides.length === 0;
   }
 
-  private chooseSide(): void {
+  /** Writes the side on which the figure opens into its statements. */
+  chooseSide(side: number): void {
     if (!this.shown) return;
-    const { target: { text, libraryText, apply }, form } = this.shown;
-    const own = libraryText === undefined ? text : editFigure(text, libraryText, { controls: form.controls.join() }, lang) ?? text;
-    this.report(this.scenes, apply(withPlayer(own, (player) => {
-      player.choose(this.side.selectedIndex);
-      return player.onShownSide(own);
-    })));
+    const { text, libraryText, apply } = this.shown.target;
+    const edited = withPlayer(libraryText ?? text, (player) => player.onShownSide(text), { side: String(side + 1) });
+    this.report(this.scenes, apply(edited, { hasSide: true }));
   }
 
   private showNames({ title, hasExtraEpochs, names: { brokers, records, topic, firstOffset, epoch } }: Form): void {
@@ -137,17 +158,21 @@ export class FigureForm {
 
   private rename(changed: HTMLInputElement): void {
     if (!this.shown || !changed.reportValidity()) return;
-    const { target } = this.shown;
+    const { target, form: { names: from } } = this.shown;
     const [brokers, records] = [this.brokers, this.records].map((group) => [...group.querySelectorAll("input")].map(nameIn));
-    const result = rename(target.text, target.libraryText, { brokers, records, topic: nameIn(this.topic), firstOffset: numberIn(this.offset), epoch: numberIn(this.epoch) }, lang);
-    this.report(this.names, "Err" in result ? result.Err : target.apply(result.Ok) ?? (changed.type === "number" ? messages.checkNumbers : undefined));
+    const to = { brokers, records, topic: nameIn(this.topic), firstOffset: numberIn(this.offset), epoch: numberIn(this.epoch) };
+    const result = rename(target.text, target.libraryText, to, lang);
+    if ("Err" in result) return this.report(this.names, result.Err);
+    const warning = target.apply(result.Ok, { renamed: { from, to } });
+    const name = this.shown?.form.names.records.find((record) => !records.includes(record));
+    this.report(this.names, warning ?? (changed.type === "number" ? `${name ? format(messages.earlierRecords, { name }) : ""} ${messages.checkNumbers}`.trim() : undefined));
   }
 
   private edit(section: HTMLElement, edit: (form: Form) => FigureEdit, addedScene?: number): void {
     if (!this.shown) return;
     const { target, form } = this.shown;
     const edited = editFigure(target.text, target.libraryText, edit(form), lang);
-    this.report(section, edited === undefined ? messages.fixBeforeEditing : target.apply(edited, addedScene));
+    this.report(section, edited === undefined ? messages.fixBeforeEditing : target.apply(edited, { addedScene }));
   }
 
   /** On a phone, the list of warnings is far from the form. */

@@ -1,6 +1,7 @@
 // The library's figures, which the page loads once a note is opened or a text names one of them.
 
 import { libraryReference } from "../../elements/figure/reference.ts";
+import { textNamedBy } from "../../publish/note/library.ts";
 import type { Library } from "./note/picker.ts";
 
 async function fetchLibrary(): Promise<Library> {
@@ -21,9 +22,8 @@ export class LibraryLoader {
 
   /** Until the library has loaded, a text that names a figure counts as an incomplete scenario. */
   textNamedBy(text: string): string | undefined {
-    const name = libraryReference(text)?.name;
-    if (name === undefined) return undefined;
+    if (!libraryReference(text)) return undefined;
     if (!this.library) this.load().then(this.onLoad, () => undefined);
-    return this.library && Object.hasOwn(this.library.texts, name) ? this.library.texts[name] : undefined;
+    return this.library && textNamedBy(text, this.library.texts);
   }
 }

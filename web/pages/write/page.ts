@@ -5,7 +5,7 @@ import { applySettings, asFigure, check, cleanFile, complete, editFigure, type F
 import { button, element } from "../../elements/figure/dom.ts";
 import { statementsOf } from "../../elements/figure/statements.ts";
 import { normalizeLines, undecodedLine } from "../../publish/note/encoding.ts";
-import { restoreBlocks } from "../../publish/note/stored-block.ts";
+import { restoreBlocks, withPlainLetters } from "../../publish/note/stored-block.ts";
 import { fenced, imageType, isMarkdown, looksLikeNote } from "../../publish/note/syntax.ts";
 import { download, format, withCode } from "../../publish/share/text.ts";
 import { loadArchiveBundle, loadNoteBundle } from "./bundles.ts";
@@ -92,11 +92,12 @@ export class WritePage {
     this.editor = new Editor(host, {
       change: (text) => this.drafts.save(text),
       check: (text) => this.check(text),
-      pastedNote: (text) => this.openPasted(text),
-      pastedProse: (text) => this.notify(messages.pastedProse, button(messages.openAsNote, () => this.openPasted(text), { class: "primary" }), button(messages.pasteHere, () => {
+      pastedNote: (text, html) => this.openPasted(text, html),
+      pastedProse: (text, html) => this.notify(messages.pastedProse, button(messages.openAsNote, () => this.openPasted(text, html), { class: "primary" }), button(messages.pasteHere, () => {
         this.notice.replaceChildren();
         this.editor.insert(text);
       })),
+      pastedFormatted: (text, html) => this.pasteFormatted(text, html),
       pastedFiles: (files) => this.openFiles(files),
       cursor: (line) => (this.drafts.current.note ? this.noteView : this.preview)?.follow(line),
       tooLong: () => this.notify(TOO_LONG),
@@ -166,7 +167,7 @@ export class WritePage {
   private async loadNoteView(): Promise<void> {
     try {
       const { createNoteView } = await loadNoteBundle();
-      const engine = { applySettings, editFigure, check, complete, installCatalog, Player, tokens };
+      const engine = { check, complete, installCatalog, Player, tokens };
       const { editor, drafts, status } = this;
       const page = { engine, editor, drafts, status, createForm: () => new FigureForm(() => editor.flush()), sceneOptions, notify: this.notify.bind(this), imagesChanged: () => this.updateStatus() };
       this.noteView = createNoteView(page, await this.library.load());
@@ -212,9 +213,15 @@ export class WritePage {
     this.editor.focus();
   }
 
-  private openPasted(text: string): void {
-    this.openText(restoreBlocks(text), NEW_NOTE);
+  private openPasted(text: string, html?: string): void {
+    this.openText(html ? "" : restoreBlocks(text), NEW_NOTE);
     this.notify(messages.openedAsNote);
+    if (html) void this.pasteFormatted(text, html);
+  }
+
+  private pasteFormatted(text: string, html: string): Promise<unknown> {
+    const { id } = this.drafts.current;
+    return this.status.during(Promise.resolve(this.noteViewLoaded).then(() => this.noteView?.paste(text, html, id)));
   }
 
   /** Opens a draft, else the latest one, else the first template. */
@@ -251,7 +258,7 @@ export class WritePage {
     const files = (await Promise.all(chosen.map((file) => this.unpacked(file)))).flat();
     const images = files.filter(({ name, type }) => imageType(name) ?? type.startsWith("image/"));
     if (images.length === files.length) return this.addImages(images, "files");
-    for (const file of files.filter((file) => !images.includes(file))) await this.openFile(file, images);
+    for (const file of files.filter((file) => !images.includes(file))) await this.openFile(file, images, !chosen.includes(file));
   }
 
   /** The files of an archive, or else the file itself. */
@@ -271,7 +278,7 @@ export class WritePage {
     await this.status.during(Promise.resolve(this.noteViewLoaded).then(() => this.drafts.current.note && this.noteView?.addImages(images, origin)));
   }
 
-  private async openFile(file: File, images: File[]): Promise<void> {
+  private async openFile(file: File, images: File[], isFromArchive: boolean): Promise<void> {
     const refuse = (reason: string) => this.notify(`${file.name}: ${reason}`);
     if (file.size > MAX_FILE_BYTES) return refuse(TOO_LONG);
     const read = await Promise.all([readAsText(file), file.arrayBuffer()]).catch(() => undefined);
@@ -280,10 +287,12 @@ export class WritePage {
     const isNote = isMarkdown(file.name) || (!/\.hw$/i.test(file.name) && looksLikeNote("Ok" in scenario ? scenario.Ok : decoded));
     const line = isNote ? undecodedLine(decoded, read[1]) : "Err" in scenario && scenario.Err;
     if (line) return refuse(format(messages.badEncoding, { line }));
-    const text = isNote || "Err" in scenario ? restoreBlocks(decoded) : scenario.Ok;
+    const text = isNote || "Err" in scenario ? restoreBlocks(isFromArchive ? withPlainLetters(decoded) : decoded) : scenario.Ok;
     if (text.length > MAX_LENGTH) return refuse(TOO_LONG);
     this.recoverable.add(text);
-    this.openText(text, isNote ? { ...NEW_NOTE, name: file.name.normalize().replace(/\.\w+$/, "") } : undefined);
+    const name = file.name.normalize().replace(/\.\w+$/, "");
+    // An archive is an export, so the draft that it was made from is usually here too.
+    this.openText(text, isNote ? { ...NEW_NOTE, name: isFromArchive ? this.drafts.unusedName(name) : name } : undefined);
     await this.addImages(images, "note");
   }
 

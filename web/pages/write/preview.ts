@@ -75,7 +75,7 @@ export class Preview {
   private showForm(): void {
     const { text, actions } = this;
     const side = this.editors.findIndex(({ figure }) => figure === this.active);
-    this.form.show({ text, libraryText: actions.libraryText(text), side, apply: (edited, addedScene) => {
+    this.form.show({ text, libraryText: actions.libraryText(text), side, apply: (edited, { addedScene }) => {
       const known = this.problems.map(({ message }) => message);
       this.keepsScene = actions.replaceText(text, edited);
       actions.flush();

@@ -1,5 +1,14 @@
 // The script for a blog's skin is one file with the element, the engine, one catalog and the library.
 
+import { statementsOf } from "../../elements/figure/statements.ts";
+import { type Attributes, escapeHtml, present, tag } from "./markup.ts";
+
+/** A figure as a code block of Tistory. Its options become attributes, which the script reads. */
+export function codeBlock(text: string, options: Attributes): string {
+  const attributes = Object.fromEntries(present(options).map(([name, value]) => [`data-highwater-${name}`, value]));
+  return tag("pre", { "data-ke-type": "codeblock", ...attributes }, tag("code", {}, escapeHtml(statementsOf(text).trim())));
+}
+
 export const blogScriptName = (lang: string): string => `highwater-${lang}.js`;
 
 /**

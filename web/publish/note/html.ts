@@ -56,6 +56,8 @@ export class HtmlFilter {
       return void (ALLOWED_TAGS.has(spelling) && this.warn(line, "unclosedTag", tag));
     }
     if (!ALLOWED_TAGS.has(name)) return void this.warn(line, "unsupported", `<${spelling}>`);
+    if (/^h[1-6]$/.test(name)) this.addresses.passHeading();
+    if (name === "highwater-figure") this.addresses.passFigure();
     return startTag(name, this.filterAttributes(name, attributes, line)).replace(/>$/, `${isEmpty}>`);
   }
 

@@ -4,7 +4,7 @@ import type { Token } from "markdown-it";
 
 import type { Block } from "../../npm/src/blocks.ts";
 import { messageOf } from "../../npm/src/error.ts";
-import { Addresses, MAX_IMAGE_MEGABYTES } from "./addresses.ts";
+import { Addresses, MAX_IMAGE_MEGABYTES, type NoteLink } from "./addresses.ts";
 import { checkCommentsInCode } from "./comments-in-code.ts";
 import { commentRules, removeComments, withoutComments } from "./comments.ts";
 import { readFrontMatter } from "./front-matter.ts";
@@ -39,6 +39,9 @@ export interface Note {
   title: string;
   /** The `hw` blocks that are not within a comment. */
   blocks: Block[];
+  figureLinks: NoteLink[];
+  /** The ids that links can point to. */
+  anchors: Set<string>;
   problems: NoteProblem[];
   /** `figures` has the HTML of each block. With `hasMarks`, a `PART_MARK` precedes each top-level part of the text. */
   toHtml: (figures: string[], hasMarks?: boolean) => string;
@@ -126,9 +129,11 @@ function parse(source: string, { name, isInVault = false, defaultLang, breaks, f
   let firstBreak: number | undefined;
   walk(tokens, (token, line) => {
     prepareToken(token, line, context);
+    if (token.type === "heading_open") addresses.passHeading();
+    if (token.type === "fence" && fences.includes(token)) addresses.passFigure(fences.indexOf(token));
     if (token.type === "softbreak") firstBreak ??= line;
   });
-  addresses.checkInternalLinks();
+  const figureLinks = addresses.checkInternalLinks().map((link) => ({ ...link, line: lines[link.line] }));
   if (breaks === undefined && firstBreak !== undefined) warn(firstBreak, "joinedLines");
 
   const prose = tokens.map(textOf).join("");
@@ -141,6 +146,8 @@ function parse(source: string, { name, isInVault = false, defaultLang, breaks, f
     lang: fields.lang ?? (prose ? languageOf(prose) : defaultLang ?? languageOf(text)),
     title: title ?? (heading?.text || name),
     blocks,
+    figureLinks,
+    anchors: addresses.anchors,
     partLines: parts.map(({ map }) => lines[map?.[0] ?? 0]),
     tokens,
     fences,
@@ -166,6 +173,6 @@ export function renderNote(source: string, options: NoteOptions): Note {
   } catch (error) {
     if (!(error instanceof NoteError)) throw error;
     const { line, kind, text } = error;
-    return { lang: "en", title: options.name, blocks: [], problems: [{ line, severity: "error", kind, text }], partLines: [], toHtml: () => "", tokens: [], fences: [], breaks: false };
+    return { lang: "en", title: options.name, blocks: [], figureLinks: [], anchors: new Set(), problems: [{ line, severity: "error", kind, text }], partLines: [], toHtml: () => "", tokens: [], fences: [], breaks: false };
   }
 }

@@ -6,8 +6,9 @@
 //   -->
 
 import { statementsOf } from "../../elements/figure/statements.ts";
-import { parseAttributes } from "../../npm/src/attributes.ts";
+import { parseAttributes, withAttributes } from "../../npm/src/attributes.ts";
 import type { Block } from "../../npm/src/blocks.ts";
+import { restoreLinks } from "./stored-links.ts";
 import { fenced } from "./syntax.ts";
 
 const START = "<!-- highwater: hw";
@@ -22,15 +23,23 @@ const unescape = (line: string) => (line === BLANK_LINE ? "" : line.replaceAll("
 
 /** The comment, with the block's statements and the options that a figure reads. */
 export function storedBlock({ text, meta }: Block): string {
-  const options = Object.entries(parseAttributes(meta)).map(([name, value]) => ` ${name}=${/^\S+$/.test(value) ? value : `"${value}"`}`);
+  const options = withAttributes("", parseAttributes(meta));
   const lines = statementsOf(text).trim().split("\n").map((line) => (line.trim() ? escape(line) : BLANK_LINE));
-  return [START + escape(options.join("")), ...lines, "-->"].join("\n");
+  return [`${START} ${escape(options)}`.trim(), ...lines, "-->"].join("\n");
 }
 
-/** Turns each stored figure into its `hw` block again. With `keepsLines`, a blank line takes the place of its pictures. */
+/** CommonMark needs a character reference for a Korean, Chinese or Japanese letter beside some asterisks. A note doesn't, and code keeps its own. */
+export function withPlainLetters(markdown: string): string {
+  return markdown.replace(/(`+)[^]*?\1|(?<=[*~])&#x([\dA-F]{4});|&#x([\dA-F]{4});(?=[*~])/g, (source, _code, after?: string, before?: string) => {
+    const letter = String.fromCharCode(parseInt(after ?? before ?? "", 16));
+    return /[\p{sc=Hangul}\p{sc=Han}\p{sc=Hiragana}\p{sc=Katakana}]/u.test(letter) ? letter : source;
+  });
+}
+
+/** Turns each stored figure into its `hw` block again, with the links that drive it. With `keepsLines`, a blank line takes the place of its pictures. */
 export function restoreBlocks(markdown: string, keepsLines = false): string {
   if (!markdown.includes(START)) return markdown;
-  return markdown.replace(STORED_BLOCK, (_, marker: string | undefined, indent: string, meta: string, body: string) => {
+  return withPlainLetters(restoreLinks(markdown)).replace(STORED_BLOCK, (_, marker: string | undefined, indent: string, meta: string, body: string) => {
     const text = body.split("\n").map((line) => unescape(line.slice(indent.length))).join("\n");
     const lines = fenced(`hw${unescape(meta)}`, text).trimEnd().split("\n");
     if (keepsLines && marker !== undefined) lines.unshift("");

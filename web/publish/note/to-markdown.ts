@@ -7,8 +7,11 @@ import { gfmStrikethroughToMarkdown } from "mdast-util-gfm-strikethrough";
 import { gfmTableToMarkdown } from "mdast-util-gfm-table";
 import { defaultHandlers, type Options, toMarkdown as serialize } from "mdast-util-to-markdown";
 
+import { figureLink } from "../../elements/figure/link.ts";
+import { decoded } from "./addresses.ts";
 import type { Note } from "./render.ts";
 import { storedBlock } from "./stored-block.ts";
+import { LINK_START, linkEnd, storeLinks } from "./stored-links.ts";
 
 /** A token with the tokens between it and its closing token. */
 interface Element {
@@ -20,7 +23,7 @@ type NodeOf<Type> = Extract<Parents, { type: Type }>;
 
 const REFERENCES: Partial<Record<string, string>> = { "<": "&lt;", "&": "&amp;", "%": "&#37;", "=": "&#61;" };
 
-const OPTIONS: Options = {
+export const OPTIONS: Options = {
   bullet: "-",
   rule: "-",
   extensions: [gfmTableToMarkdown({ tablePipeAlign: false }), gfmStrikethroughToMarkdown()],
@@ -93,10 +96,21 @@ function htmlBlock(content: string): RootContent[] {
 }
 
 class Converter {
-  constructor(private readonly breaks: boolean, private readonly figures: Map<Token, string>) {}
+  constructor(private readonly breaks: boolean, private readonly anchors: Set<string>, private readonly figures: Map<Token, string>) {}
 
   nodes(elements: Element[]): RootContent[] {
     return joined(elements.flatMap((element) => this.node(element)));
+  }
+
+  /** The anchor of a link within the page that leads nowhere without a script. */
+  private missingAnchor(href: string): string | undefined {
+    const anchor = href.startsWith("#") ? decoded(href.slice(1)) : "";
+    return this.anchors.has(anchor) ? undefined : anchor;
+  }
+
+  /** The filter has written every tag in this form. */
+  private withoutDeadLinks(source: string): string {
+    return source.replace(/(?<=<a\b[^<>]*) href="([^"]*)"/g, (attribute, href: string) => (this.missingAnchor(href) === undefined ? attribute : ""));
   }
 
   private node({ token, content }: Element): RootContent | RootContent[] {
@@ -143,10 +157,10 @@ class Converter {
         return figure ? parent("paragraph", [html(figure)]) : { type: "code", lang: token.info, value: token.content.replace(/\n$/, "") };
       }
       case "html_block":
-        return htmlBlock(token.content.trim());
+        return htmlBlock(this.withoutDeadLinks(token.content.trim()));
       case "html_inline":
         // The filter has escaped a tag that is shown as text.
-        return token.content.startsWith("<") ? html(token.content) : text(token.content.replaceAll("&lt;", "<").replaceAll("&gt;", ">"));
+        return token.content.startsWith("<") ? html(this.withoutDeadLinks(token.content)) : text(token.content.replaceAll("&lt;", "<").replaceAll("&gt;", ">"));
       case "strong_open":
       case "mark_open":
         return bold(children);
@@ -156,7 +170,9 @@ class Converter {
         return parent("delete", children);
       case "link_open": {
         const url = attribute("href");
-        return url === undefined ? children : parent("link", children, { url, title: attribute("title") });
+        const anchor = this.missingAnchor(url ?? "");
+        if (anchor && figureLink(anchor)) return [text(LINK_START), ...children, html(linkEnd(/^[\p{L}\d_.=-]+$/u.test(anchor) ? anchor : url?.slice(1) ?? ""))];
+        return url === undefined || anchor ? children : parent("link", children, { url, title: attribute("title") });
       }
       case "image":
         return { type: "image", url: attribute("src") ?? "", title: attribute("title"), alt: children.map(plainText).join("") };
@@ -183,7 +199,7 @@ class Converter {
 }
 
 /** `pictures` has a line of Markdown for each `hw` block. */
-export function toMarkdown({ tokens, fences, blocks, breaks }: Note, pictures: string[]): string {
+export function toMarkdown({ tokens, fences, blocks, breaks, anchors }: Note, pictures: string[]): string {
   const figures = new Map(fences.map((fence, index) => [fence, `${pictures[index]}\n${storedBlock(blocks[index])}`]));
-  return serialize(parent("root", new Converter(breaks, figures).nodes(toElements(tokens))), OPTIONS);
+  return storeLinks(serialize(parent("root", new Converter(breaks, anchors, figures).nodes(toElements(tokens))), OPTIONS));
 }

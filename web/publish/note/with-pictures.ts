@@ -15,6 +15,12 @@ export interface Painter {
   png: (player: Player, scene: number) => Promise<Uint8Array>;
 }
 
+/** Whether the block names a side or a second run, or the text counts the scenes of one side and never leads to the other. */
+function isAboutOneSide({ figureLinks }: Note, index: number, { text, attributes: { side, before } }: FigureSource): boolean {
+  const hasLink = (wanted: string) => figureLinks.some(({ figure, kind }) => figure === index && kind === wanted);
+  return (side ?? before) !== undefined || (!hasLink("side") && (hasLink("scene") || /^[ \t]*show[ \t][^#\n]*-side/m.test(text)));
+}
+
 export class NoteWithPictures {
   /** The content of each file, by its path. */
   readonly files = new Map<string, Uint8Array>();
@@ -36,7 +42,7 @@ export class NoteWithPictures {
     for (const [index, { text, attributes }] of figures.entries()) {
       const player = openPlayer(this.module, text, { ...attributes, controls: "" }, attributes.lang ?? lang);
       try {
-        pictures.push(await this.addFigure(player, attributes, `${this.name}-${index + 1}`));
+        pictures.push(await this.addFigure(player, attributes, isAboutOneSide(note, index, { text, attributes }), `${this.name}-${index + 1}`));
       } finally {
         player.free();
       }
@@ -54,9 +60,9 @@ export class NoteWithPictures {
     return path;
   }
 
-  /** A picture has no switch, so each side gets one, unless the block names a side or a second run. */
-  private async addFigure(player: Player, { side, before, scene, moment }: FigureSource["attributes"], stem: string): Promise<string> {
-    const names = side === undefined && before === undefined ? player.outline().sides : [];
+  /** A picture has no switch, so each side gets one, unless the note is about one side. */
+  private async addFigure(player: Player, { scene, moment }: FigureSource["attributes"], hasOneSide: boolean, stem: string): Promise<string> {
+    const names = hasOneSide ? [] : player.outline().sides;
     const pictures = [];
     for (let index = 0; index < Math.max(names.length, 1); index += 1) {
       if (names.length > 0) player.choose(index);

@@ -85,26 +85,79 @@ test("a list drives a library figure without the module, from above and below, a
   }
 });
 
-test("a figure is published on the side and with the settings that the preview shows", async (t) => {
+const savedText = async (page) => (await download(page, "Save Markdown")).content.toString();
+
+async function openNote(t, text) {
   const { page } = await open(t, { hash: "" });
   await page.getByTestId("start-post").click();
-  await write(page, "[Step](#scene-2)\n\n```hw\nscenario two-crashes\n```\n\n```hw\nscenario acks-and-a-crash\ncontrols acks\n```");
-  const preview = page.frameLocator("iframe");
-  await preview.locator("highwater-figure").first().scrollIntoViewIfNeeded();
-  await preview.getByRole("button", { name: "Kafka 0.11" }).click();
+  await write(page, text);
+  return { page, preview: page.frameLocator("iframe"), bar: page.getByTestId("trial") };
+}
+
+test("a press on the switch writes the side into the block, and keeps the scene and the focus", async (t) => {
+  const text = "[Step](#scene-5) [Other](#side-2)\n\n> ```hw\n> scenario two-crashes\n> ```";
+  const { page, preview, bar } = await openNote(t, text);
+  // A link does what it does for a reader, and chooses nothing.
+  await preview.getByRole("link", { name: "Other" }).click();
+  await bar.getByText("You are trying Kafka 0.11").waitFor();
   await preview.getByRole("link", { name: "Step" }).click();
+  await bar.waitFor({ state: "hidden" });
+  assert.equal(await savedText(page), text);
+
+  await preview.getByRole("button", { name: "Kafka 0.11" }).press("Enter");
+  await bar.getByText("now opens with Kafka 0.11. Check that its scenes").waitFor();
   await preview.locator("a[aria-current]").waitFor();
-  await preview.locator("highwater-figure").last().scrollIntoViewIfNeeded();
-  await preview.getByRole("button", { name: "1", exact: true }).click();
-  await preview.locator("[data-run=now]").waitFor();
+  await preview.locator(".sides > :focus", { hasText: "Kafka 0.11" }).waitFor();
+  assert.equal(await savedText(page), text.replace("two-crashes", "two-crashes\n> show second-side"));
+  const script = `<script src="${new URL("figure.js", page.url()).href}" defer></script>`;
+  const site = await publish(t, page, script + new MarkdownIt().render(await savedText(page)));
+  await site.getByRole("button", { name: "Kafka 0.11", pressed: true }).waitFor();
+  await page.bringToFront();
+  await bar.getByRole("button", { name: "Undo" }).click();
+  await preview.getByRole("button", { name: "Kafka 0.10", pressed: true }).waitFor();
+  assert.equal(await savedText(page), text);
+});
+
+test("a moved control is only tried until its settings are kept, and Publish says so", async (t) => {
+  const text = '```hw title="Mine"\nscenario one-beat-late\ncontrols acks\n```';
+  const { page, preview, bar } = await openNote(t, text);
+  const press = (name) => preview.getByRole("button", { name, exact: true }).click();
+  await press("1");
+  await page.locator(".figure-form[inert]").waitFor();
   await page.getByTestId("publish").click();
-  await page.getByRole("radio", { name: "Tistory" }).check();
-  const [, first, second] = (await page.locator("dialog textarea").first().inputValue()).split("<pre");
-  assert.match(first, /show second-side/);
-  assert.match(second, /contrast acks=1,all[^]*show first-side/);
+  await page.getByRole("dialog").getByText("You were only trying acks=1").waitFor();
+  await preview.locator("[data-run=now]").waitFor({ state: "detached" });
   await page.keyboard.press("Escape");
-  const html = (await savedNote(page, "Link or file", "Save HTML")).content.toString();
-  assert.deepEqual([...html.matchAll(/<highwater-figure [^>]*?(side="2"|settings="acks=1")/g)].map((match) => match[1]), ['side="2"', 'settings="acks=1"']);
+  assert.equal(await savedText(page), text);
+
+  await press("1");
+  await bar.getByRole("button", { name: "Keep these settings" }).click();
+  assert.equal(await savedText(page), text.replace('"Mine"', '"Mine" settings=acks=1 before=""'));
+  await page.getByTestId("publish").click();
+  await page.getByRole("radio", { name: /your own site/i }).check();
+  await page.getByRole("dialog").getByText("Lines with options: 1.").waitFor();
+  await page.keyboard.press("Escape");
+  await press("all");
+  await bar.getByRole("button", { name: "Keep these settings" }).click();
+  assert.equal(await savedText(page), text);
+});
+
+test("links follow a new name, and one to what the figure lacks gets a warning", async (t) => {
+  const links = "[브로커 0](#broker-0)이 [m2](#record-m2)를 받습니다.";
+  const other = `# 다른 그림\n\n${links}\n\n\`\`\`hw\nscenario two-crashes\n\`\`\``;
+  const stale = "[a](#scene-7) [b](#broker-Z) [c](#record-m3) [d](#side-2) [e](#set-rf=2) [f](#scene-6) [g](#scene-next)";
+  const { page } = await openNote(t, `${other}\n\n# 그림\n\n${links}\n${stale}\n\n\`\`\`hw\nscenario one-beat-late\n\`\`\``);
+  for (const [name, value] of [["Brokers 1", "서울"], ["Records 2", "pay1"], ["Brokers 1", "대구"]]) {
+    await page.getByRole("textbox", { name }).fill(value);
+    await page.keyboard.press("Tab");
+  }
+  await page.getByRole("spinbutton", { name: "Offset of the first write" }).fill("100");
+  await page.keyboard.press("Tab");
+  await page.getByText("earlier records, which are named old").waitFor();
+  const text = await savedText(page);
+  assert.ok(text.startsWith(`${other}\n\n# 그림\n\n[브로커 대구](#broker-대구)가 [pay1](#record-pay1)을 받습니다.\n`), text);
+  assert.doesNotMatch(text, /^(say en|about|lesson|question) /m);
+  assert.deepEqual(await page.locator(".problems li code").allTextContents(), ["#scene-7", "#broker-Z", "#record-m3", "#side-2", "#set-rf=2"]);
 });
 
 test("steps with circled numbers keep their scenes when the form adds one, and the figure opens on the chosen side and scene", async (t) => {

@@ -136,8 +136,7 @@ test("a note with names, moments and links to scenes opens whole, as a draft and
     await preview.getByRole("button", { name: "acks=1", pressed: true }).waitFor();
     assert.equal(await preview.locator("highwater-figure").evaluate((figure) => figure.state.scene), 2);
     await page.getByText("No problems").waitFor();
-    const body = (markdown) => markdown.replace(/.*/, "").trim();
-    assert.equal(body((await download(page, "Save Markdown")).content.toString()), body(text));
+    assert.equal((await download(page, "Save Markdown")).content.toString().trim(), text);
     for (const [scene, caption] of [[4, "브로커 A가 비정상 종료"], [3, "pay1의 ack를 받았습니다(acks=1)"], [2, "pay1을 브로커 A에 보냈습니다"]]) {
       await preview.getByRole("link", { name: `(장면 ${scene})` }).click();
       await preview.locator(".say", { hasText: caption }).waitFor();

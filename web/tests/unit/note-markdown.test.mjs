@@ -227,7 +227,7 @@ test("Markdown with pictures has no private text, and names its own copies of th
 test("Markdown with pictures has only the syntax that velog, GitHub and Notion share", () => {
   for (const [text, expected] of [
     ["==a== ==**b** c== **리더(leader)**는", "**a** **b c** **리더(leader)**&#xB294;"],
-    ["[[#A b]] [[Secret note|c]] [[d]]\n\n# A b {#e}", '[A b](#a-b) c d\n\n# <a id="e"></a>A b'],
+    ["[[#A b]] [[Secret note|c]] [[d]]\n\n# A b\n\n# F {#e}", '[A b](#a-b) c d\n\n# A b\n\n# <a id="e"></a>F'],
     ["a^[b] c[^d]\n\n[^d]: e", "a\\[1] c\\[2]\n\n---\n\n1. b\n2. e"],
     ["> [!tip]- Title\n> a\n\n> [!NOTE]", "> **Title**\n>\n> a\n\n> **Note**"],
     ["- [x] a\n- [ ] b\n  3. c\n\n<!-- -->\n\n7. ~~d~~", "- ☑ a\n- ☐ b 3. c\n\n7. ~~d~~"],
@@ -277,4 +277,24 @@ test("a stored figure is invisible, and becomes its block again", () => {
     assert.equal(restoreBlocks(exported), text);
     assert.equal(restoreBlocks(exported, true).split("\n").length, exported.split("\n").length);
   }
+});
+
+const FIGURE = "```hw\nscenario a\n```";
+
+test("a link belongs to the figure of its section, and needs one", () => {
+  const note = render(`[a](#scene-1)\n\n${FIGURE}\n\n[b](#broker-A-above) [c](#record-m)\n\n${FIGURE}\n\n<a href="#side-2">d</a>\n\n<h2>E</h2>\n\n${FIGURE}\n\n[e](#scene-9)\n\n# Scene 9`);
+  assert.deepEqual(note.figureLinks.map(({ line, value, figure }) => [line, value, figure]), [[1, "1", 0], [7, "A", 0], [7, "m", 1], [13, "2", 1]]);
+  assert.deepEqual(render("[a](#scene-1)").problems, ["1 missingFigure"]);
+});
+
+test("Markdown with pictures has no dead link, and its figures get their links back", () => {
+  const text = `[브로커 A](#broker-A)가 **[주문](#record-주문)**을 씁니다. \`[a](#scene-1)\`\n\n1. 같은 글 [(장면 2)](#scene-2)\n2. 같은 글 [(장면 3)](#scene-3)\n3. See [scene 4](#scene-4) --> there.\n\n${FIGURE}\n`;
+  const exported = toMarkdown(text);
+  const shown = parse(new MarkdownIt({ html: true }).render(exported));
+  assert.equal(shown.text.replace(/\s+/g, " ").trim(), "브로커 A가 주문을 씁니다. [a](#scene-1) 같은 글 같은 글 See scene 4 --> there.");
+  assert.deepEqual(["a", "strong"].map((name) => shown.querySelectorAll(name).length), [0, 1]);
+  assert.equal(restoreBlocks(exported), text);
+  // The row of a link whose text was edited stays in the comment.
+  assert.match(restoreBlocks(exported.replace("scene 4", "it")), /\(#scene-3\)\n3\. See it [^]*<!-- highwater: links\n.*"scene-4"\]\n-->/);
+  assert.equal(toMarkdown('[a](#b) <a href="#scene-2">c</a> [d](#top)'), "a <a>c</a> [d](#top)\n");
 });

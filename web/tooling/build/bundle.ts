@@ -74,7 +74,7 @@ export async function bundle(buildId: string): Promise<void> {
     build({ ...common, define, target: "es5", entryPoints: ["pages/boot.js"] }),
     moduleScripts({
       workbench: "pages/playground/main.ts", search: "pages/search/main.ts",
-      write: "pages/write/main.ts", note: "pages/write/note/main.ts", "note-archive": "pages/write/note/archive.ts",
+      write: "pages/write/main.ts", note: "pages/write/note/main.ts", "note-archive": "pages/write/note/archive.ts", "note-paste": "pages/write/note/paste.ts",
     }),
     moduleScripts({ worker: "pages/worker/main.ts" }, { splitting: true }),
     moduleScripts({ services: "pages/worker/services.ts" }),

@@ -23,7 +23,7 @@ import { hash, isRelease, staging } from "./site.ts";
 const buildId = await writeApp(readPosters());
 writeAssets(buildId);
 await writeApi(buildId);
-writePage("write.html", "write", "ko", { buildId, bundleId: hash(["write.js", "write.css", "write-figure.js", "figure.js", "note.js", "note-archive.js", "note-frame.js", "search.js"]) });
+writePage("write.html", "write", "ko", { buildId, bundleId: hash(["write.js", "write.css", "write-figure.js", "figure.js", "note.js", "note-archive.js", "note-paste.js", "note-frame.js", "search.js"]) });
 writeNoteLibrary();
 writePage("figure.html", "any-figure", "en");
 writeLibrary(buildId);

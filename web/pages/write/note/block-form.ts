@@ -3,16 +3,37 @@
 import type { Form } from "wasm:editor";
 
 import { button, element } from "../../../elements/figure/dom.ts";
+import type { NoteLink } from "../../../publish/note/addresses.ts";
+import { type Attributes, withAttributes } from "../../../npm/src/attributes.ts";
 import type { Block } from "../../../npm/src/blocks.ts";
 import type { Editor } from "../editor.ts";
-import type { FigureForm, sceneOptions } from "../form.ts";
+import type { FigureForm, FormChange, sceneOptions } from "../form.ts";
+import { forNote } from "./library-text.ts";
+import { withLinksFollowing } from "./links.ts";
 import { messages } from "./messages.ts";
-import { lastLineOf, listOf, withAttachedItem, withNameLinks, withRemark, withScene } from "./prose.ts";
+import { lastLineOf, listOf, withAttachedItem, withNameLinks, withRemark } from "./prose.ts";
 
 export interface FormPage {
   editor: Editor;
   createForm: () => FigureForm;
   sceneOptions: typeof sceneOptions;
+}
+
+/** A block of the note that has no errors. */
+export interface FormBlock {
+  block: Block;
+  attributes: Attributes;
+  libraryText?: string;
+  /** The links that drive it. */
+  links: NoteLink[];
+  /** The language of the note. */
+  lang: string;
+}
+
+/** The lines with other options in the opening fence of a block. */
+function withOptions(lines: string[], { line, meta }: Block, options: Attributes): string[] {
+  const changed = withAttributes(meta, options);
+  return lines.map((text, index) => (index === line - 1 && changed !== meta ? text.replace(/(`{3,}|~{3,}).*/, (_, fence: string) => `${fence}hw ${changed}`.trim()) : text));
 }
 
 export class BlockForm {
@@ -32,9 +53,14 @@ export class BlockForm {
     this.root.hidden = true;
   }
 
-  /** `side` is the one that the preview shows, if the author has changed it. */
-  show(block?: Block, libraryText?: string, side?: number): void {
-    const form = this.form.show(block && { text: block.text, libraryText, side, apply: (text, addedScene) => void this.replaceBlock(text, addedScene) });
+  show(shown?: FormBlock): void {
+    const form = this.form.show(shown && {
+      text: shown.block.text,
+      libraryText: shown.libraryText && forNote(shown.libraryText, shown.attributes.lang ?? shown.lang),
+      attributes: shown.attributes,
+      apply: (text, change) => void this.replaceBlock(text, change, shown.links),
+    });
+    const block = shown?.block;
     this.shown = block && form && { block, form };
     if (!block || !form) return;
     const items = listOf(this.page.editor.text.split("\n"), block);
@@ -49,6 +75,16 @@ export class BlockForm {
     if (focused >= 0) this.items.querySelectorAll("select")[focused].focus();
   }
 
+  /** Writes a side into the statements, where every site reads it. */
+  chooseSide(side: number): void {
+    this.form.chooseSide(side);
+  }
+
+  /** Writes settings into the options, since the statements can't have a second run, and would lose their captions. */
+  setOptions(options: Attributes): void {
+    this.editLines((lines, block) => withOptions(lines, block, options));
+  }
+
   private editLines(edit: (lines: string[], block: Block, form: Form) => string[]): void {
     const { editor } = this.page;
     // The lines that the form knows are those of the last check.
@@ -61,15 +97,14 @@ export class BlockForm {
     editor.flush();
   }
 
-  /** The list's items keep their scenes when one is added. */
-  private replaceBlock(text: string, addedScene = Infinity): void {
+  private replaceBlock(text: string, change: FormChange, links: NoteLink[]): void {
     this.editLines((lines, block) => {
-      const renumbered = [...lines];
-      for (const { index, scene = 0 } of listOf(lines, block)) if (scene >= addedScene) renumbered[index] = withScene(lines, index, block, scene + 1);
+      const linked = withLinksFollowing(lines, links, change);
+      const edited = change.hasSide ? withOptions(linked, block, { side: undefined, settings: undefined, before: undefined }) : linked;
       // A block in a list or a quote is indented as its fence is.
       const indent = /^[^`~]*/.exec(lines[block.line - 1])?.[0].replace(/[^>\s]/g, " ") ?? "";
-      renumbered.splice(block.line, lastLineOf(block) - block.line - 1, ...text.trimEnd().split("\n").map((line) => (indent + line).trimEnd()));
-      return renumbered;
+      edited.splice(block.line, lastLineOf(block) - block.line - 1, ...text.trimEnd().split("\n").map((line) => (indent + line).trimEnd()));
+      return edited;
     });
   }
 }

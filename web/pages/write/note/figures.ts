@@ -5,8 +5,10 @@ import type * as wasm from "wasm:editor";
 import { figureWithPoster, type Poster } from "../../../publish/export/html.ts";
 import { escapeHtml, tag } from "../../../publish/export/markup.ts";
 import { usePlayer } from "../../../elements/figure/open.ts";
-import { statementsOf } from "../../../elements/figure/statements.ts";
-import { type FigureSource, resolveBlock } from "../../../publish/note/library.ts";
+import { checkLinks, type Targets, targetsOf } from "../../../publish/note/figure-links.ts";
+import { type FigureSource, resolveReference, textNamedBy } from "../../../publish/note/library.ts";
+import type { NoteProblem } from "../../../publish/note/problems.ts";
+import type { Note } from "../../../publish/note/render.ts";
 import { parseAttributes, toRenderOptions } from "../../../npm/src/attributes.ts";
 import type { Block } from "../../../npm/src/blocks.ts";
 import { format } from "../../../publish/share/text.ts";
@@ -14,7 +16,7 @@ import { fetchCatalog } from "../../worker/assets.ts";
 import { lang, messages } from "./messages.ts";
 
 /** The page's instance of the module. An import would give this bundle a second one. */
-export type Engine = Pick<typeof wasm, "applySettings" | "check" | "complete" | "editFigure" | "installCatalog" | "Player" | "tokens">;
+export type Engine = Pick<typeof wasm, "check" | "complete" | "installCatalog" | "Player" | "tokens">;
 
 export interface CheckedBlock {
   /** Their offsets are in the block's text. */
@@ -23,8 +25,12 @@ export interface CheckedBlock {
   optionsError?: string;
   /** Undefined for a block with errors. */
   figure?: FigureSource;
+  /** The text of the library figure that it names. */
+  libraryText?: string;
   /** The lines that were played, with their scenes. */
   sides?: wasm.Report["sides"];
+  /** Set once a link needs them. */
+  targets?: Targets;
 }
 
 function reasonOf(error: unknown): string {
@@ -68,32 +74,32 @@ export class Figures {
     return figureWithPoster(figure.text, figure.attributes, this.poster(figure, figure.attributes.lang ?? lang));
   }
 
-  /** A code block has no options, so they are written into its statements. */
-  asCodeBlock({ text, attributes }: FigureSource): string {
-    const { applySettings, editFigure } = this.engine;
-    const { settings, before, controls, moment, scene } = attributes;
-    const [played, side] = this.withPlayer({ text, attributes }, lang, (player) => [player.settings(), player.outline().side] as const);
-    const applied = applySettings(text, settings ? played : "", before ?? null, controls ?? null);
-    if (!applied) throw new Error(format(messages.settingsNotKept, { settings: played }));
-    // A text that is written again can have its sides in another order.
-    const shown = this.withPlayer({ text: applied.text, attributes: applied.isRewritten ? { settings: played } : { side: String(side + 1) } }, lang, (player) => (
-      { text: player.onShownSide(applied.text), side: player.outline().side }
-    ));
-    const opening = Number(moment ?? scene);
-    const opened = opening ? editFigure(shown.text, undefined, { open: { side: shown.side, scene: opening - 1 } }, lang) : undefined;
-    return statementsOf(opened ?? shown.text).trim();
+  /** The side of the switch that plays as the figure does with its attributes, from 0. Undefined if it needs settings. */
+  ownSide({ text, attributes }: FigureSource): number | undefined {
+    const [side, settings] = this.withPlayer({ text, attributes }, lang, (player) => [player.outline().side, player.settings()] as const);
+    const own = this.withPlayer({ text, attributes: { side: String(side + 1) } }, lang, (player) => player.settings());
+    return attributes.before === undefined && settings === own ? side : undefined;
+  }
+
+  /** The problems of the links that drive these blocks. */
+  checkLinks(note: Note, checked: CheckedBlock[]): NoteProblem[] {
+    return checkLinks(note.figureLinks, (index) => {
+      const block = checked[index];
+      return block.figure && (block.targets ??= this.withPlayer(block.figure, lang, targetsOf));
+    });
   }
 
   private checkBlock({ text, meta }: Block): CheckedBlock {
     try {
       const options = parseAttributes(meta);
-      const figure = resolveBlock(text, options, this.library);
-      const { diagnostics: problems, sides } = this.engine.check(text, lang, figure.text === text ? undefined : figure.text, options.settings, options.controls);
+      const libraryText = textNamedBy(text, this.library);
+      const figure = resolveReference(text, options, libraryText);
+      const { diagnostics: problems, sides } = this.engine.check(text, lang, libraryText, options.settings, options.controls);
       if (problems.some(({ severity }) => severity === "error")) return { problems };
       // Drawing the poster validates the options.
       if (meta) this.poster(figure, lang);
       // The lines of a library figure are not those of its block.
-      return { problems, figure, sides: figure.text === text ? sides : undefined };
+      return { problems, figure, libraryText, sides: libraryText ? undefined : sides };
     } catch (error) {
       return { problems: [], optionsError: format(messages.badOptions, { reason: reasonOf(error) }) };
     }

@@ -7,7 +7,7 @@ import type { HighwaterFigure } from "../../../elements/figure/figure.d.ts";
 import { decoded } from "../../../publish/note/addresses.ts";
 import { NOTE_CSS } from "../../../publish/note/style.ts";
 import { PART_MARK } from "../../../publish/note/syntax.ts";
-import type { Chosen, Content, Place } from "./preview.ts";
+import type { Content, Place, Trial } from "./preview.ts";
 
 /** A figure with errors keeps its height, so that the text below it stays in place. */
 const FRAME_CSS = ".broken-figure { display: grid; place-items: center; height: 430px; border: 1px dashed var(--red); border-radius: 12px; }";
@@ -21,6 +21,12 @@ const sources = new WeakMap<Node, string | null>();
 
 /** The side and the settings with which each figure has opened. */
 const opened = new WeakMap<Element, string>();
+
+/** The one figure that shows something else than that. */
+let tried: FigureElement | undefined;
+
+/** Set by a press on the switch of a figure that shows its text. */
+let choosesSide = false;
 
 /** The place that the cursor was in last. An author may scroll away from it and go on typing. */
 let revealed = "";
@@ -76,32 +82,63 @@ function reveal({ part, figure }: Place): void {
   if (figure?.scenes) player.go?.(figure.scenes[player.state?.side ?? 0] ?? 1);
 }
 
-function chosenIn(figure: Partial<FigureElement> & Element): Chosen | undefined {
-  if (!figure.outline) return undefined;
-  const { side, sides, settings, before } = figure.outline;
+function reportTrial(isChosen = false): void {
+  if (!tried?.isConnected || !tried.outline) return parent.postMessage(null, "*");
+  const { side, sides, controls, settings, before } = tried.outline;
   const attributes = { side: sides.length > 0 ? String(side + 1) : undefined, settings: settings || undefined, before };
-  if (!opened.has(figure)) opened.set(figure, JSON.stringify(attributes));
-  return opened.get(figure) === JSON.stringify(attributes) ? undefined : { source: figure.getAttribute("data-source") ?? "", attributes };
+  const label = [sides[side], ...controls.map(({ name, values }) => `${name}=${values.join("/")}`)].filter(Boolean).join(", ") || settings;
+  const trial: Trial = { index: [...main.querySelectorAll(FIGURES)].indexOf(tried), source: tried.dataset.source ?? "", attributes, label, scene: tried.state?.scene ?? 1, isChosen };
+  parent.postMessage(trial, "*");
 }
 
-const reportChoices = () => parent.postMessage([...main.querySelectorAll(FIGURES)].map(chosenIn), "*");
+const endTrial = () => tried?.goToTextScene(tried.state?.scene ?? 1);
+
+main.addEventListener("click", (event) => {
+  choosesSide = event.target !== tried && event.composedPath().some((part) => part instanceof Element && part.matches(".sides > button"));
+}, true);
 
 main.addEventListener("highwater-scene", ({ target }) => {
-  (target as FigureElement).keepShownRun();
-  reportChoices();
+  const figure = target as FigureElement;
+  if (!figure.outline || !figure.matches(FIGURES)) return;
+  const { side, controls, before } = figure.outline;
+  const shown = JSON.stringify([side, controls.map(({ values }) => values), before]);
+  const isChosen = choosesSide;
+  choosesSide = false;
+  if (!opened.has(figure)) opened.set(figure, shown);
+  const isTried = opened.get(figure) !== shown;
+  if (!isTried && figure !== tried) return;
+  if (figure !== tried) endTrial();
+  tried = isTried ? figure : undefined;
+  reportTrial(isChosen);
+});
+
+// The page's line about a trial takes room from the frame, where the controls that were just moved may be.
+let height = innerHeight;
+addEventListener("resize", () => {
+  const hidden = (tried?.getBoundingClientRect().bottom ?? 0) - innerHeight;
+  scrollBy(0, Math.max(0, Math.min(hidden, height - innerHeight)));
+  height = innerHeight;
 });
 
 document.adoptedStyleSheets = [styleSheet(PAGE_CSS + NOTE_CSS + FRAME_CSS)];
 
-addEventListener("message", ({ source, data }: MessageEvent<Content | Place>) => {
+addEventListener("message", ({ source, data }: MessageEvent<Content | Place | "endTrial">) => {
   if (source !== parent) return;
+  if (data === "endTrial") return endTrial();
   if ("part" in data) return reveal(data);
   for (const [id, url] of data.images) images.set(id, url);
   // A figure reads the language when it is created.
   if (document.documentElement.lang !== data.lang) main.replaceChildren();
   document.documentElement.lang = data.lang;
+  const figures = () => [...main.querySelectorAll(FIGURES)];
+  const focused = figures().findIndex((figure) => document.hasFocus() && figure === document.activeElement);
   update(data.html);
-  reportChoices();
+  // A press on a switch changes the text, which replaces the figure.
+  const replaced = figures()[focused] as Element | undefined;
+  if (replaced !== document.activeElement) {
+    replaced?.addEventListener("highwater-scene", () => replaced.shadowRoot?.querySelector<HTMLElement>(".sides > [aria-pressed=true]")?.focus({ preventScroll: true }), { once: true });
+  }
+  reportTrial();
 });
 
 // Neither a link nor a dropped file may replace the preview.

@@ -1,6 +1,7 @@
 // Matches the files that an author chooses with the paths in a note.
 
-import { localPath } from "../../../publish/note/addresses.ts";
+import { decoded, localPath } from "../../../publish/note/addresses.ts";
+import { imageType } from "../../../publish/note/syntax.ts";
 
 const segments = (path: string) => path.normalize().split("/").filter((name) => !["", ".", ".."].includes(name)).reverse();
 
@@ -37,6 +38,14 @@ export function matchFiles(paths: string[], files: File[]): { matches: Map<strin
     ambiguous: [...new Set(pairs.filter(({ path }) => !matches.has(path)).map(({ file }) => file.name))],
     others: files.filter((file) => !pairs.some((pair) => pair.file === file)),
   };
+}
+
+/** The image of a `data:` URL, if a note can have it. */
+export function fileOf(dataUrl: string): File | undefined {
+  const [, subtype, isBase64, data] = /^data:image\/(\w+)[^,]*?(;base64)?,([^]*)/.exec(dataUrl) ?? [];
+  const name = `image.${subtype}`;
+  if (!imageType(name) || (isBase64 && !/^[\w+/\s]+=*$/.test(decoded(data)))) return undefined;
+  return new File([isBase64 ? Uint8Array.from(atob(decoded(data)), (character) => character.charCodeAt(0)) : decoded(data)], name);
 }
 
 /** A name that needs no escaping in Markdown. Every pasted screenshot is called `image.png`, so later ones get a number. */

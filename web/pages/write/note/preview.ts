@@ -1,9 +1,8 @@
-// The frame that shows a note. It has an origin of its own, and tells the page only which sides and settings its figures show.
+// The frame that shows a note. It has an origin of its own, and tells the page only what the author tries in a figure.
 
 import { tag } from "../../../publish/export/markup.ts";
 import { element } from "../../../elements/figure/dom.ts";
 import type { Attributes } from "../../../npm/src/attributes.ts";
-import type { FigureSource } from "../../../publish/note/library.ts";
 import { messages } from "./messages.ts";
 
 export interface Content {
@@ -22,26 +21,29 @@ export interface Place {
   figure?: { index: number; scenes?: number[] };
 }
 
-/** What the author has chosen within a figure of the preview. */
-export interface Chosen {
+/** A figure of the preview that shows another side or other settings than its text. */
+export interface Trial {
+  index: number;
   /** The figure's `data-source`. */
   source: string;
   attributes: Pick<Attributes, "side" | "settings" | "before">;
+  /** The side and the values of the controls, for a sentence. */
+  label: string;
+  scene: number;
+  /** Whether the author has only pressed the switch, which chooses the side. */
+  isChosen: boolean;
 }
 
 export class NotePreview {
   readonly root: HTMLIFrameElement;
-  /** By the index of the figure. */
-  private chosen: (Chosen | undefined)[] = [];
   private content?: Content;
   private place?: Place;
   /** The ids of the images that the frame has. */
   private readonly sent = new Set<string>();
 
-  constructor(onChoice: () => void) {
+  constructor(onTrial: (trial?: Trial) => void) {
     const scripts = ["figure.js", "note-frame.js"].map((name) => tag("script", { src: new URL(name + new URL(import.meta.url).search, import.meta.url).href }));
     this.root = element("iframe", {
-      class: "note-preview",
       title: messages.preview,
       // Links open in a new tab, and a figure's Share dialog saves pictures.
       sandbox: "allow-scripts allow-popups allow-popups-to-escape-sandbox allow-downloads",
@@ -50,23 +52,16 @@ export class NotePreview {
     });
     this.root.addEventListener("load", () => {
       this.sent.clear();
-      this.chosen = [];
+      onTrial();
       if (this.content) this.show(this.content);
       if (this.place) this.reveal(this.place);
     });
-    addEventListener("message", ({ source, data }: MessageEvent<(Chosen | undefined)[]>) => {
-      if (source !== this.root.contentWindow || JSON.stringify(data) === JSON.stringify(this.chosen)) return;
-      this.chosen = data;
-      onChoice();
-    });
+    addEventListener("message", ({ source, data }: MessageEvent<Trial | null>) => source === this.root.contentWindow && onTrial(data ?? undefined));
   }
 
-  /** A figure on the side and with the settings that the preview shows. */
-  asShown(figure: FigureSource, index: number): FigureSource {
-    const chosen = this.chosen.at(index);
-    if (chosen?.source !== encodeURIComponent(figure.text)) return figure;
-    const { side, settings, before } = chosen.attributes;
-    return { ...figure, attributes: { ...figure.attributes, side, settings, before } };
+  /** Returns the figure that is being tried to the side and the settings of its text. */
+  endTrial(): void {
+    this.root.contentWindow?.postMessage("endTrial", "*");
   }
 
   show(content: Content): void {

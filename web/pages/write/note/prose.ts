@@ -61,7 +61,7 @@ export function listOf(lines: string[], block: Block): ListItem[] {
 }
 
 /** The line of a list item with a link to a scene, or with none. */
-export function withScene(lines: string[], index: number, block: Block, scene?: number): string {
+function withScene(lines: string[], index: number, block: Block, scene?: number): string {
   const line = lines[index].replace(SCENE_LINK, "").trimEnd();
   return scene ? `${line} [${format(messages.sceneLink, { scene })}](#scene-${scene}${index > block.line ? "-above" : ""})` : line;
 }

@@ -15,6 +15,10 @@ export interface Publication {
   lang: Lang;
   /** The note as HTML, with a code block for each figure. */
   blogPost: () => string;
+  /** The lines of the blocks with options, which not every site reads. */
+  linesWithOptions: number[];
+  /** What the author was trying in the preview. */
+  tried?: string;
   saveHtml: () => unknown;
   saveWithPictures: () => unknown;
 }
@@ -43,12 +47,16 @@ export function openPublishDialog(note: Publication): void {
     dialog.close();
     action();
   }, { class: "primary" }));
+  const warning = (text: string) => element("p", { class: "warning" }, ...withCode(text));
+  const aboutOptions = (text: string) => (note.linesWithOptions.length > 0 ? [warning(format(text, { lines: note.linesWithOptions.join(", ") }))] : []);
+  const tried = note.tried === undefined ? [] : [warning(format(messages.trialNotPublished, { choice: note.tried }))];
   const ways = {
     file: () => [step(messages.publishFile, save(messages.saveHtml, note.saveHtml))],
     pictures: () => [step(messages.publishPictures, save(messages.savePictures, note.saveWithPictures))],
-    generator: () => [step(messages.publishGenerator, element("a", { href: `docs/${lang === "ko" ? "ko/" : ""}embedding.html`, target: "_blank" }, messages.generatorGuide))],
+    generator: () => [step(messages.publishGenerator, element("a", { href: `docs/${lang === "ko" ? "ko/" : ""}embedding.html`, target: "_blank" }, messages.generatorGuide)), ...aboutOptions(messages.optionsNeedPlugin)],
     skin: () => [
       step(messages.publishPost, copyField(note.blogPost(), { ...share, copy: messages.copyPost })),
+      ...aboutOptions(messages.optionsNeedScript),
       step(share.tistoryFile, scriptButton(new URL(".", location.href).href, note.lang)),
       step(share.tistorySkin, copyField(skinSnippet(note.lang), share)),
     ],
@@ -56,11 +64,7 @@ export function openPublishDialog(note: Publication): void {
   const onChange = (destination: Destination) => {
     chosen = destination;
     const isTested = destination.ways.includes("file");
-    try {
-      steps.replaceChildren(...destination.ways.flatMap((way) => ways[way]()), element("small", {}, share[isTested ? "tried" : "notTried"]));
-    } catch (error) {
-      steps.replaceChildren(element("p", { class: "warning" }, format(share.failed, { reason: String(error) })));
-    }
+    steps.replaceChildren(...tried, ...destination.ways.flatMap((way) => ways[way]()), element("small", {}, share[isTested ? "tried" : "notTried"]));
   };
   const dark = matchMedia("(prefers-color-scheme: dark)").matches;
   const dialog = openDestinationDialog({ lang, dark, title: note.title, destinations: DESTINATIONS, chosen, onChange }, steps);

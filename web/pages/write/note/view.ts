@@ -2,8 +2,8 @@
 
 import type { Report } from "wasm:editor";
 
+import { codeBlock } from "../../../publish/export/blog.ts";
 import { singleFile } from "../../../publish/export/html.ts";
-import { escapeHtml, tag } from "../../../publish/export/markup.ts";
 import { loadRuntime } from "../../../publish/export/runtime.ts";
 import { button, element } from "../../../elements/figure/dom.ts";
 import { MAX_IMAGE_MEGABYTES } from "../../../publish/note/addresses.ts";
@@ -11,8 +11,9 @@ import type { FigureSource } from "../../../publish/note/library.ts";
 import { type Note, type NoteOptions, renderNote } from "../../../publish/note/render.ts";
 import { NOTE_CSS } from "../../../publish/note/style.ts";
 import { fenced, imageExtensions, imageType } from "../../../publish/note/syntax.ts";
+import { parseAttributes } from "../../../npm/src/attributes.ts";
 import { download, format, nameAndSize } from "../../../publish/share/text.ts";
-import { loadArchiveBundle } from "../bundles.ts";
+import { loadArchiveBundle, loadPasteBundle } from "../bundles.ts";
 import { type Draft, type Drafts, draftName, NEW_NOTE, type NoteData } from "../drafts.ts";
 import { filePicker } from "../file-picker.ts";
 import type { LanguageService } from "../language.ts";
@@ -20,15 +21,16 @@ import type { SaveStatus } from "../save-status.ts";
 import { sceneAt } from "../scenes.ts";
 import { BlockForm, type FormPage } from "./block-form.ts";
 import { type CheckedBlock, type Engine, Figures, previewHtml } from "./figures.ts";
-import { fileNameOf, matchFiles, pathsIn, unusedName } from "./image-files.ts";
+import { fileNameOf, fileOf, matchFiles, pathsIn, unusedName } from "./image-files.ts";
 import { ImageStore } from "./image-store.ts";
 import { withinBlocks } from "./language.ts";
 import { lang, messages } from "./messages.ts";
 import { type Library, pickFigure } from "./picker.ts";
-import { NotePreview, type Place } from "./preview.ts";
+import { NotePreview, type Place, type Trial } from "./preview.ts";
 import { lastLineOf, lastStepLine, paragraphAt } from "./prose.ts";
 import { openPublishDialog } from "./publish.ts";
-import { toReport } from "./report.ts";
+import { describeOmissions, toReport } from "./report.ts";
+import { describeTrial, TrialBar } from "./trial-bar.ts";
 
 export interface Page extends FormPage {
   engine: Engine;
@@ -46,7 +48,8 @@ export class NoteView {
   /** The form of the figure at the cursor, and the preview. */
   readonly panes: HTMLElement[];
   readonly language: LanguageService;
-  private readonly preview = new NotePreview(() => this.showForm(this.page.editor.cursorLine));
+  private readonly preview = new NotePreview((trial) => (trial?.isChosen ? this.keep(trial) : this.showTrial(trial)));
+  private readonly trialBar = new TrialBar({ keep: (trial) => this.keep(trial), endTrial: () => this.preview.endTrial(), undo: () => this.page.editor.undo() });
   private readonly form: BlockForm;
   private readonly figures: Figures;
   private readonly images = new ImageStore();
@@ -59,12 +62,14 @@ export class NoteView {
   private readonly folderPicker = filePicker((files) => this.page.status.during(this.addImages(files, "folder")), { webkitdirectory: "" });
   private readonly folderButton = button(messages.addFolder, () => this.folderPicker.click());
   private readonly saveImagesButton = button(messages.saveImages, () => this.saveImages());
+  /** The index of the block whose form is shown. */
+  private formIndex = -1;
   /** What the preview shows. */
   private shown?: { note: Note; checked: CheckedBlock[] };
 
   constructor(private readonly page: Page, library: Library) {
     this.form = new BlockForm(page);
-    this.panes = [this.form.root, this.preview.root];
+    this.panes = [this.form.root, element("div", { class: "note-preview" }, this.preview.root, this.trialBar.root)];
     this.language = withinBlocks(page.engine);
     this.figures = new Figures(page.engine, library.texts);
     const imagePicker = filePicker((files) => page.status.during(this.addImages(files, "files")), { accept: "image/*" });
@@ -99,12 +104,13 @@ export class NoteView {
     this.shown = { note, checked };
     this.preview.show({ lang: note.lang, html: note.toHtml(checked.map(previewHtml), true), images: used });
     this.follow(editor.cursorLine);
+    this.trialBar.textChanged(editor.text);
     this.breaks.checked = this.data.breaks;
     this.title.hidden = /^\s*(#|---|\+\+\+|$)/.test(editor.text);
     this.folderButton.hidden = missing.length === 0;
     this.saveImagesButton.hidden = this.namedImages(used).length === 0;
     void this.storeImages();
-    return toReport(editor.text, note, checked);
+    return toReport(editor.text, note, checked, this.figures.checkLinks(note, checked));
   }
 
   /** Shows the part of the note that has this line. Within a figure, or just after it, that is the line's scene. */
@@ -114,7 +120,7 @@ export class NoteView {
     const place: Place = { part: partLines.filter((start) => start <= line).length - 1 };
     const index = this.blockAt(line);
     if (index >= 0) place.figure = { index, scenes: checked[index].sides?.map((side) => sceneAt(side, line - blocks[index].line)) };
-    this.showForm(line);
+    this.showForm(index);
     this.preview.reveal(place);
   }
 
@@ -122,12 +128,36 @@ export class NoteView {
     return this.shown?.note.blocks.findIndex((block) => block.line <= line && line <= lastLineOf(block) + 1) ?? -1;
   }
 
-  private showForm(line: number): void {
-    const index = this.blockAt(line);
-    const [block, figure] = [this.shown?.note.blocks[index], this.shown?.checked[index]?.figure];
-    if (!block || !figure) return this.form.show();
-    const { side } = this.preview.asShown(figure, index).attributes;
-    this.form.show(block, figure.text === block.text ? undefined : figure.text, side === undefined ? undefined : Number(side) - 1);
+  private showForm(index: number): void {
+    const { note, checked } = this.shown ?? {};
+    const { figure, libraryText } = checked?.[index] ?? {};
+    const links = note?.figureLinks.filter((link) => link.figure === index) ?? [];
+    this.form.show(note && figure && { block: note.blocks[index], attributes: figure.attributes, libraryText, links, lang: note.lang });
+    this.formIndex = index;
+    this.showTrial(this.trialBar.trial);
+  }
+
+  /** The form is about the text, so it waits while the preview shows something else. */
+  private showTrial(trial?: Trial): void {
+    this.trialBar.showTrial(trial);
+    this.form.root.inert = trial?.index === this.formIndex;
+  }
+
+  /** Writes the side and the settings that a figure of the preview shows into its block. */
+  private keep(trial: Trial): void {
+    const { editor } = this.page;
+    const { index, source, attributes, scene } = trial;
+    editor.flush();
+    const figure = this.shown?.checked[index]?.figure;
+    // An edit has replaced the figure since.
+    if (!figure || encodeURIComponent(figure.text) !== source) return this.preview.endTrial();
+    this.showTrial();
+    this.showForm(index);
+    const side = this.figures.ownSide({ text: figure.text, attributes });
+    if (side === undefined) this.form.setOptions(attributes);
+    else this.form.chooseSide(side);
+    this.trialBar.showKept(trial, editor.text, this.shown?.note.figureLinks.some((link) => link.figure === index && link.kind === "scene") ?? false);
+    this.preview.reveal({ part: -1, figure: { index, scenes: [scene, scene] } });
   }
 
   private get paragraph(): string {
@@ -166,6 +196,28 @@ export class NoteView {
       if (refused) notify(format(messages.notAnImage, { name: refused.name, types: imageExtensions() }));
       else if (ambiguous.length > 0) notify(format(messages.ambiguousImages, { names: ambiguous.join(", ") }));
       else if (origin === "folder" && matches.size === 0) notify(messages.noImagesFound);
+    });
+  }
+
+  /** Inserts formatted text as Markdown, with the images that it contains. `text` is the same without its formatting. */
+  paste(text: string, html: string, draftId: string): Promise<void> {
+    return this.attempt(async () => {
+      const { drafts, editor, notify } = this.page;
+      const { fromFormattedText } = await loadPasteBundle();
+      if (drafts.current.id !== draftId) return notify(messages.notPasted);
+      const images: File[] = [];
+      const taken = [...Object.keys(this.data.images), ...pathsIn(editor.text)].map(fileNameOf);
+      const { markdown, omissions } = fromFormattedText(html, (url) => {
+        const file = fileOf(url);
+        if (!file) return undefined;
+        const name = unusedName(file, [...taken, ...images.map((image) => image.name)]);
+        images.push(new File([file], name));
+        return name;
+      });
+      notify(`${messages.pasted} ${describeOmissions(omissions)}`.trim());
+      // The editor's notice about a text that is too long replaces that one.
+      editor.insertMarkdown(markdown || text);
+      if (images.length > 0) await this.addImages(images, "note");
     });
   }
 
@@ -256,12 +308,16 @@ export class NoteView {
     if (error) return notify(format(messages.fixBeforeSaving, { line: editor.lineAt(error.from), reason: error.message }));
     if (!isConfirmed && note.problems.some(({ kind }) => kind === "draft")) return notify(messages.confirmDraft, button(messages.saveAnyway, () => this.attempt(() => this.publish(true))));
     const figures: FigureSource[] = [];
-    for (const [index, source] of checked.flatMap(({ figure }) => figure ?? []).entries()) figures.push(await this.figures.inLanguage(this.preview.asShown(source, index), note.lang));
-    const codeBlock = (figure: FigureSource) => tag("pre", { "data-ke-type": "codeblock" }, tag("code", {}, escapeHtml(this.figures.asCodeBlock(figure))));
+    const sources = checked.flatMap(({ figure }) => figure ?? []);
+    for (const source of sources) figures.push(await this.figures.inLanguage(source, note.lang));
+    const { trial } = this.trialBar;
+    this.preview.endTrial();
     openPublishDialog({
       title: note.title,
       lang: note.lang.startsWith("ko") ? "ko" : "en",
-      blogPost: () => note.toHtml(figures.map(codeBlock)),
+      blogPost: () => note.toHtml(sources.map(({ text, attributes }) => codeBlock(text, attributes))),
+      linesWithOptions: note.blocks.filter(({ meta }) => Object.keys(parseAttributes(meta)).length > 0).map(({ line }) => line),
+      tried: trial && describeTrial(trial),
       saveHtml: () => this.attempt(() => this.saveHtml(note, figures, used.keys())),
       saveWithPictures: () => this.attempt(() => this.saveWithPictures(figures)),
     });

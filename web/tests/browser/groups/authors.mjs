@@ -1,6 +1,8 @@
 // The editor that writes figures, and Share.
 
 import "../making.test.mjs";
+import "../note-paste.test.mjs";
+import "../note-random.test.mjs";
 import "../note.test.mjs";
 import "../prose.test.mjs";
 import "../share.test.mjs";

@@ -57,6 +57,12 @@ test("a scenario that was copied from a terminal gives the figure of the clean t
   for (const [index, name] of ["markdown", "html", "plugin"].entries()) assert.ok(outputs[0][index] === outputs[1][index], name);
 });
 
+test("html and markdown warn about a link to a missing scene, and a list gets only the picture of its side", () => {
+  write("링크.md", `1. [a](#scene-2)\n2. [b](#scene-9)\n\n${fence("scenario two-crashes\nshow second-side", "moment=2")}`);
+  for (const name of ["html", "markdown"]) assert.match(command(name, "링크.md").stderr, /^링크\.md:2: warning: the link to `#scene-9` names a scene[^\n]*\n$/);
+  assert.deepEqual(read("링크-with-pictures/링크.md").toString().match(/Kafka 0\.\d+:|\]\(#/g), ["Kafka 0.11:"]);
+});
+
 test("markdown writes nothing for a note with a failing figure", () => {
   write("실패.md", fence(FAILING));
   assert.equal(command("markdown", "실패.md").status, 1);
