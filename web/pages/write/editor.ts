@@ -131,7 +131,7 @@ export class Editor {
   }
 
   insert(text: string): void {
-    this.view.dispatch(this.view.state.replaceSelection(text));
+    this.view.dispatch(this.view.state.replaceSelection(text), { scrollIntoView: true });
     this.focus();
   }
 

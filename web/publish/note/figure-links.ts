@@ -24,20 +24,22 @@ function labelsIn(svg: string, className: string): string[] {
   });
 }
 
-/** It leaves the player on its last side. */
+/** The picture of each scene on each side. It leaves the player on the other side. */
+export function picturesOf(player: Player): string[] {
+  const draw = () => player.outline().scenes.map(({ steps }, scene) => player.picture(scene, Math.max(steps - 1, 0), ...ROOM, false));
+  const shown = draw();
+  if (player.sideName() === undefined) return shown;
+  player.choose(1 - player.outline().side);
+  return [...shown, ...draw()];
+}
+
 export function targetsOf(player: Player): Targets {
   const { scenes, controls } = player.outline();
-  const sides = player.sideName() === undefined ? [] : ["1", "2"];
-  const draw = () => player.outline().scenes.map(({ steps }, scene) => player.picture(scene, Math.max(steps - 1, 0), ...ROOM, false));
-  const pictures = [...draw(), ...sides.flatMap((side) => {
-    if (player.outline().side === Number(side) - 1) return [];
-    player.choose(Number(side) - 1);
-    return draw();
-  })];
+  const pictures = picturesOf(player);
   const labels = (className: string) => [...new Set(pictures.flatMap((svg) => labelsIn(svg, className)))];
   return {
     scene: ["next", ...scenes.map((_, index) => String(index + 1))],
-    side: sides,
+    side: player.sideName() === undefined ? [] : ["1", "2"],
     set: controls.flatMap(({ name, positions }) => positions.map((value) => `${name}=${value}`)),
     broker: labels(LABELLED.broker),
     record: labels(LABELLED.record),

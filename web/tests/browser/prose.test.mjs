@@ -160,6 +160,15 @@ test("links follow a new name, and one to what the figure lacks gets a warning",
   assert.deepEqual(await page.locator(".problems li code").allTextContents(), ["#scene-7", "#broker-Z", "#record-m3", "#side-2", "#set-rf=2"]);
 });
 
+test("a library figure keeps its picture when the form writes its script into a Korean note", async (t) => {
+  const { page, preview } = await openNote(t, "[선출](#scene-99)\n\n```hw\nscenario wait-or-lose\n```");
+  await page.locator("[name=title]:visible").fill("내 그림");
+  await page.keyboard.press("Tab");
+  await preview.locator("h3", { hasText: "내 그림" }).waitFor();
+  await preview.getByRole("link", { name: "선출" }).click();
+  await preview.locator(".picture text", { hasText: /^(ISR에서|언클린) 선출/ }).waitFor();
+});
+
 test("steps with circled numbers keep their scenes when the form adds one, and the figure opens on the chosen side and scene", async (t) => {
   const { page } = await open(t, { hash: "" });
   await page.getByTestId("start-post").click();

@@ -21,6 +21,7 @@ test("what editors and blogs copy becomes Markdown without an omission", () => {
     ['<ul><li><input type="checkbox" checked> a<ul><li>b</li></ul></li></ul>', "- [x] a\n  - b"],
     ['<p><span class="katex"><math><semantics><mi>x</mi><annotation encoding="application/x-tex">x_1</annotation></semantics></math><span class="katex-html">x1</span></span></p>', "$x_1$"],
     ['<figure><img src="data:image/gif;base64,R0" data-src="https://example.org/a.png" alt="a"><figcaption>b</figcaption></figure>', "![a](https://example.org/a.png)\n\nb"],
+    ['<a href="https://example.org/#record-batch">a</a>', "[a](https://example.org/#record-batch)"],
     ['<p><a href="https://example.org/post#scene-2">a</a></p><highwater-figure side="2" data-source="scenario%20b"><img src="c.svg"></highwater-figure>', "[a](#scene-2)\n\n```hw side=2\nscenario b\n```"],
   ]) {
     assert.deepEqual(convert(html), { markdown, omissions: [] });
@@ -43,7 +44,7 @@ test("pasted text stays text in the note", () => {
 });
 
 test("Markdown and code that an editor has colored are not formatted text", () => {
-  for (const html of ['<div style="white-space: pre"><div><span style="font-weight: bold"># a</span></div><br></div>', "<pre><code><b>a</b></code></pre>", "<p># a</p><p>b</p>", ""]) {
+  for (const html of ['<div style="white-space: pre"><div><span style="font-weight: bold"># a</span></div><br></div>', "<pre><code><b>a</b></code></pre>", "<p># a</p><p>b</p>", '<div># a<br><a href="https://example.org">b</a></div>', ""]) {
     assert.equal(formattedText(html), undefined);
   }
   for (const html of ["<ol><li>a</li></ol>", "<p>a <code>b</code></p>", "<p>a</p><pre>b</pre>"]) assert.equal(formattedText(html), html);

@@ -8,7 +8,6 @@ import { type Attributes, withAttributes } from "../../../npm/src/attributes.ts"
 import type { Block } from "../../../npm/src/blocks.ts";
 import type { Editor } from "../editor.ts";
 import type { FigureForm, FormChange, sceneOptions } from "../form.ts";
-import { forNote } from "./library-text.ts";
 import { withLinksFollowing } from "./links.ts";
 import { messages } from "./messages.ts";
 import { lastLineOf, listOf, withAttachedItem, withNameLinks, withRemark } from "./prose.ts";
@@ -26,8 +25,6 @@ export interface FormBlock {
   libraryText?: string;
   /** The links that drive it. */
   links: NoteLink[];
-  /** The language of the note. */
-  lang: string;
 }
 
 /** The lines with other options in the opening fence of a block. */
@@ -56,7 +53,7 @@ export class BlockForm {
   show(shown?: FormBlock): void {
     const form = this.form.show(shown && {
       text: shown.block.text,
-      libraryText: shown.libraryText && forNote(shown.libraryText, shown.attributes.lang ?? shown.lang),
+      libraryText: shown.libraryText,
       attributes: shown.attributes,
       apply: (text, change) => void this.replaceBlock(text, change, shown.links),
     });

@@ -5,7 +5,7 @@ import type * as wasm from "wasm:editor";
 import { figureWithPoster, type Poster } from "../../../publish/export/html.ts";
 import { escapeHtml, tag } from "../../../publish/export/markup.ts";
 import { usePlayer } from "../../../elements/figure/open.ts";
-import { checkLinks, type Targets, targetsOf } from "../../../publish/note/figure-links.ts";
+import { checkLinks, picturesOf, type Targets, targetsOf } from "../../../publish/note/figure-links.ts";
 import { type FigureSource, resolveReference, textNamedBy } from "../../../publish/note/library.ts";
 import type { NoteProblem } from "../../../publish/note/problems.ts";
 import type { Note } from "../../../publish/note/render.ts";
@@ -13,6 +13,7 @@ import { parseAttributes, toRenderOptions } from "../../../npm/src/attributes.ts
 import type { Block } from "../../../npm/src/blocks.ts";
 import { format } from "../../../publish/share/text.ts";
 import { fetchCatalog } from "../../worker/assets.ts";
+import { forNote } from "./library-text.ts";
 import { lang, messages } from "./messages.ts";
 
 /** The page's instance of the module. An import would give this bundle a second one. */
@@ -47,6 +48,7 @@ export function previewHtml({ figure }: CheckedBlock): string {
 export class Figures {
   /** The results of the latest check, so that only an edited block is played again. */
   private results = new Map<string, CheckedBlock>();
+  private readonly editableTexts = new Map<string, string>();
   private readonly catalogs = new Set<string>([lang]);
 
   constructor(private readonly engine: Engine, private readonly library: Record<string, string>) {}
@@ -79,6 +81,14 @@ export class Figures {
     const [side, settings] = this.withPlayer({ text, attributes }, lang, (player) => [player.outline().side, player.settings()] as const);
     const own = this.withPlayer({ text, attributes: { side: String(side + 1) } }, lang, (player) => player.settings());
     return attributes.before === undefined && settings === own ? side : undefined;
+  }
+
+  /** The text of a library figure that the form writes into a note of this language. */
+  editable(libraryText: string, language: string): string {
+    const key = `${language}\n${libraryText}`;
+    const text = this.editableTexts.get(key) ?? forNote(libraryText, language, (text) => this.withPlayer({ text, attributes: {} }, lang, picturesOf));
+    this.editableTexts.set(key, text);
+    return text;
   }
 
   /** The problems of the links that drive these blocks. */

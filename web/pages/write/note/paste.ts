@@ -49,8 +49,15 @@ function unwrapTable(part: Element): Element {
 
 class Conversion {
   readonly omissions: Omission[] = [];
+  private readonly decoration: Set<Element>;
+  /** The address of a page whose text drives figures. A browser copies those links in full. */
+  private readonly ownAddress?: string;
 
-  constructor(private readonly decoration: Set<Element>, private readonly addImage: AddImage) {}
+  constructor(page: Root, private readonly addImage: AddImage) {
+    this.decoration = new Set(selectAll(DECORATION, page));
+    const sceneLink = select("highwater-figure", page) && select("a[href*='#scene-']", page);
+    this.ownAddress = sceneLink && attribute(sceneLink, "href").split("#")[0];
+  }
 
   /** Rewrites what the library would drop or misread. */
   prepare(nodes: Root["children"]): ElementContent[] {
@@ -107,9 +114,8 @@ class Conversion {
     const style = attribute(element, "style");
     switch (tagName) {
       case "a": {
-        // A browser copies every address in full.
-        const anchor = attribute(element, "href").split("#")[1] ?? "";
-        if (figureLink(decoded(anchor))) element.properties.href = `#${decoded(anchor)}`;
+        const [address, anchor = ""] = attribute(element, "href").split("#");
+        if (address === this.ownAddress && figureLink(decoded(anchor))) element.properties.href = `#${decoded(anchor)}`;
         return attribute(element, "href") && (textsIn(element).join("").trim() || select("img", element)) ? element : children;
       }
       case "b":
@@ -187,7 +193,7 @@ const HANDLERS: Record<string, Handle> = {
 
 export function fromFormattedText(source: string, addImage: AddImage): { markdown: string; omissions: Omission[] } {
   const page = fromHtml(source);
-  const conversion = new Conversion(new Set(selectAll(DECORATION, page)), addImage);
+  const conversion = new Conversion(page, addImage);
   const prepared: Root = { type: "root", children: conversion.prepare(page.children) };
   const converted = toMdast(prepared, { handlers: HANDLERS });
   conversion.compare(prepared, converted);

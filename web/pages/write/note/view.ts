@@ -132,7 +132,12 @@ export class NoteView {
     const { note, checked } = this.shown ?? {};
     const { figure, libraryText } = checked?.[index] ?? {};
     const links = note?.figureLinks.filter((link) => link.figure === index) ?? [];
-    this.form.show(note && figure && { block: note.blocks[index], attributes: figure.attributes, libraryText, links, lang: note.lang });
+    this.form.show(note && figure && {
+      block: note.blocks[index],
+      attributes: figure.attributes,
+      libraryText: libraryText && this.figures.editable(libraryText, figure.attributes.lang ?? note.lang),
+      links,
+    });
     this.formIndex = index;
     this.showTrial(this.trialBar.trial);
   }
