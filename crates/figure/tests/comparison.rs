@@ -328,7 +328,7 @@ fn a_shared_text_opens_on_the_side_that_was_shown() {
         figure.choose(side);
         text = figure.text_on_side(&text);
         assert_eq!(Figure::parse(&text, Settings::NONE).unwrap().side(), side, "{text}");
-        assert!(text.matches("-side").count() <= 1, "{text}");
+        assert!(text.matches("show ").count() <= 1, "{text}");
     }
 }
 

@@ -156,15 +156,21 @@ test("links follow a new name, and one to what the figure lacks gets a warning",
   await page.getByText("earlier records, which are named old").waitFor();
   const text = await savedText(page);
   assert.ok(text.startsWith(`${other}\n\n# 그림\n\n[브로커 대구](#broker-대구)가 [pay1](#record-pay1)을 받습니다.\n`), text);
-  assert.doesNotMatch(text, /^(say en|about|lesson|question) /m);
   assert.deepEqual(await page.locator(".problems li code").allTextContents(), ["#scene-7", "#broker-Z", "#record-m3", "#side-2", "#set-rf=2"]);
 });
 
-test("a library figure keeps its picture when the form writes its script into a Korean note", async (t) => {
-  const { page, preview } = await openNote(t, "[선출](#scene-99)\n\n```hw\nscenario wait-or-lose\n```");
-  await page.locator("[name=title]:visible").fill("내 그림");
-  await page.keyboard.press("Tab");
-  await preview.locator("h3", { hasText: "내 그림" }).waitFor();
+test("the form writes a library figure into a Korean note without its English captions, unless its picture needs them", async (t) => {
+  const { page } = await open(t, { hash: "", lang: "ko" });
+  const preview = page.frameLocator("iframe");
+  await page.getByTestId("start-post").click();
+  for (const [name, unused] of [["kip101-loss", /^(say en|about|lesson|question|#) /m], ["wait-or-lose", /^about /m]]) {
+    await write(page, `[선출](#scene-99)\n\n\`\`\`hw\nscenario ${name}\n\`\`\``);
+    await page.locator("[name=title]:visible").fill(name);
+    await page.keyboard.press("Tab");
+    await preview.locator("h3", { hasText: name }).waitFor();
+    const text = (await download(page, "마크다운 저장")).content.toString();
+    assert.deepEqual([/^say ko /m.test(text), unused.test(text)], [true, false], text);
+  }
   await preview.getByRole("link", { name: "선출" }).click();
   await preview.locator(".picture text", { hasText: /^(ISR에서|언클린) 선출/ }).waitFor();
 });
