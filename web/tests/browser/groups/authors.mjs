@@ -2,7 +2,6 @@
 
 import "../making.test.mjs";
 import "../note-paste.test.mjs";
-import "../note-random.test.mjs";
 import "../note.test.mjs";
 import "../prose.test.mjs";
 import "../share.test.mjs";
