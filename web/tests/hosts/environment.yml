@@ -1,12 +1,14 @@
-# The generators that don't come from npm, except Jekyll.
+# The generators that don't come from npm, except Jekyll. No version is pinned, so a new environment has the latest that each registry offers.
 channels:
   - conda-forge
 dependencies:
-  - furo=2024.8.6
-  - hugo=0.162.1
-  - mdbook=0.5.2
-  - mkdocs-material=9.7.6
-  - myst-parser=5.0.0
-  - pandoc=3.12.1
-  - sphinx=8.2.3
-  - sphinx-copybutton=0.5.2
+  - hugo
+  - mdbook
+  - pandoc
+  - pip
+  - pip:
+      - furo
+      - mkdocs-material
+      - myst-parser
+      - sphinx
+      - sphinx-copybutton

@@ -7,7 +7,7 @@ export interface Generator {
   id: string;
   /** Its heading in docs/hosts.md. */
   name: string;
-  /** npm packages, the generator first; or a command that prints the version of an installed program. */
+  /** npm packages, the generator first, each at its latest release; or a command that prints the version of an installed program. */
   from: string[] | string;
   /** The site's package.json before anything is installed. */
   manifest?: object;
@@ -42,11 +42,11 @@ export const GENERATORS: Generator[] = [
   },
   {
     id: "hexo", name: "Hexo", manifest: { hexo: {} },
-    from: ["hexo@8.1.2", "hexo-theme-landscape@1.1.0", "hexo-renderer-marked@7.0.1", "hexo-renderer-ejs@2.0.0", "hexo-renderer-stylus@3.0.1"],
+    from: ["hexo", "hexo-theme-landscape", "hexo-renderer-marked", "hexo-renderer-ejs", "hexo-renderer-stylus"],
     post: "source/index.md", other: { file: "source/other.md", link: "other.html" }, output: "public", blocked: /fork-awesome/,
   },
   {
-    id: "eleventy", name: "Eleventy", from: ["@11ty/eleventy@3.1.8"],
+    id: "eleventy", name: "Eleventy", from: ["@11ty/eleventy"],
     post: "index.md", other: { file: "other.md", link: "other/" }, output: "_site",
   },
   {
@@ -56,19 +56,19 @@ export const GENERATORS: Generator[] = [
   },
   {
     id: "docusaurus", name: "Docusaurus",
-    from: ["@docusaurus/core@3.10.2", "@docusaurus/preset-classic@3.10.2", "react@19.3.1", "react-dom@19.3.1"],
+    from: ["@docusaurus/core", "@docusaurus/preset-classic", "react", "react-dom"],
     post: "docs/index.md", other: { file: "docs/other.md", link: "other.md" }, output: "build",
     router: true, hydration: /assets\/js\/(?!main|runtime)/, ready: "html[data-has-hydrated=true]",
     switchToDark: click("[class*=colorModeToggle] button"),
   },
   {
-    id: "vitepress", name: "VitePress", from: ["vitepress@1.6.4"],
+    id: "vitepress", name: "VitePress", from: ["vitepress"],
     post: "index.md", other: { file: "other.md", link: "other.md" }, output: ".vitepress/dist",
     router: true, hydration: /\.lean\.js$/, ready: ".VPSwitchAppearance[title*=theme]",
     switchToDark: click(".VPSwitchAppearance"),
   },
   {
-    id: "astro", name: "Astro", from: ["astro@5.18.2"],
+    id: "astro", name: "Astro", from: ["astro"],
     post: "src/pages/index.md", other: { file: "src/pages/other.md", link: "other/" }, output: "dist", router: true,
   },
   {
@@ -82,11 +82,11 @@ export const GENERATORS: Generator[] = [
   },
   { id: "pandoc", name: "pandoc", from: "pandoc --version", post: "post.md", output: "site" },
   {
-    id: "reveal", name: "reveal.js", from: ["reveal.js@6.0.2"], post: "slides.md", output: ".", slides: true, ready: ".reveal.ready",
+    id: "reveal", name: "reveal.js", from: ["reveal.js"], post: "slides.md", output: ".", slides: true, ready: ".reveal.ready",
     switchToDark: (page) => page.locator("#theme").evaluate((link: HTMLLinkElement) => (link.href = link.href.replace("white.css", "black.css"))),
   },
   {
-    id: "marp", name: "Marp", from: ["@marp-team/marp-cli@4.5.1"], post: "slides.md", output: "site", slides: true,
+    id: "marp", name: "Marp", from: ["@marp-team/marp-cli"], post: "slides.md", output: "site", slides: true,
     switchToDark: (page) => page.locator("section").first().evaluate((slide) => slide.classList.add("invert")),
   },
 ];

@@ -4,7 +4,7 @@ import { readFileSync } from "node:fs";
 
 import { marked, type MarkedToken } from "marked";
 
-const PLUGIN_LINE = /^.*\/\/ plugin$\n?/gm;
+const PLUGIN_LINE = /^.*(?:\/\/|#) plugin$\n?/gm;
 
 export interface Recipe {
   /** Lines to add, by file. */
@@ -31,5 +31,5 @@ export function readRecipe(heading: string): Recipe {
 export const hasPlugin = ({ files }: Recipe): boolean => files.some(([, text]) => text.match(PLUGIN_LINE));
 
 export function withoutPlugin({ files, commands }: Recipe): Recipe {
-  return { files: files.map(([path, text]) => [path, text.replace(PLUGIN_LINE, "")]), commands };
+  return { files: files.map(([path, text]) => [path, text.replace(PLUGIN_LINE, "")]), commands: commands.filter((command) => !command.match(PLUGIN_LINE)) };
 }

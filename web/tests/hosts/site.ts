@@ -32,9 +32,10 @@ export function run(command: string, cwd: string, variables: Record<string, stri
 
 /** Installs Highwater's package, and the generator if it comes from npm. Returns the generator's version. */
 export function install({ from, manifest = {} }: Generator, folder: string, tarball: string): string {
-  const [version, packages] = typeof from === "string" ? [run(from, folder), []] : [from[0], from];
+  const packages = typeof from === "string" ? [] : from;
   writeFileSync(join(folder, "package.json"), JSON.stringify(manifest));
   run(`npm install --no-audit --no-fund "$TARBALL" ${packages.join(" ")}`, folder, { TARBALL: tarball });
+  const version = run(typeof from === "string" ? from : `npm pkg get version --prefix node_modules/${from[0]}`, folder);
   return /\d+(\.\d+)+/.exec(version)?.[0] ?? "";
 }
 
