@@ -51,7 +51,7 @@ fn caption(line: &str) -> Option<&str> {
 
 /// Whether a line begins a variable, or else a key of YAML or properties. `None` if it can be either, or neither.
 fn is_variable(line: &str) -> Option<bool> {
-    let key = Some(key_of(line)).filter(|_| KEY.is_match(line))?;
+    let key = KEY.is_match(line).then(|| key_of(line))?;
     let is_key = key.contains('.') || line.trim_start_matches(key).starts_with(':');
     (is_key || !key.contains(char::is_lowercase)).then_some(!is_key)
 }

@@ -52,8 +52,7 @@ impl Analysis {
                 in_sync: online.map(|it| it.isr.len().max(1)).fold(rf, usize::min) as u8,
                 min_isr: topic.settings.min_isr[0],
                 is_min_isr_known: topic.settings.min_isr.len() == 1,
-                unclean: Some(topic.settings.unclean[0])
-                    .filter(|_| topic.settings.unclean.len() == 1),
+                unclean: (topic.settings.unclean.len() == 1).then_some(topic.settings.unclean[0]),
             }
         }))
     }
