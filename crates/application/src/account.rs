@@ -69,7 +69,11 @@ pub(crate) fn of(
             _ if of_cluster.contains(&index)
                 && (is_related || given.kind == Kind::Cluster || extension(name) != "md") =>
             {
-                (Used, words::file_of_cluster)
+                // The kind of a large file is only that of its beginning.
+                match given.kind == Kind::Unknown && given.is_small() {
+                    true => (NotRead, words::file_not_read),
+                    false => (Used, words::file_of_cluster),
+                }
             }
             _ if !is_related => (Unrelated, words::file_unrelated),
             (_, Some(Use::Read)) => (Used, words::file_without_settings),

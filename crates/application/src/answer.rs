@@ -5,7 +5,7 @@ use std::cmp::Reverse;
 use highwater_assessment::{Block, Line, markdown};
 use highwater_cluster_check::cluster::{self, Progress};
 use highwater_cluster_check::{Harm, files};
-use highwater_messages::{Lang, my_app as words};
+use highwater_messages::{Lang, before, my_app as words};
 use serde::{Deserialize, Serialize};
 
 use crate::account::{self, FileAccount};
@@ -152,10 +152,17 @@ fn findings(
     );
     let topics = cluster.and_then(|it| it.topics.as_ref());
     all.extend(topics.map(|(analysis, report)| {
+        // Beside a producer with a weaker `acks`, the finding needs its condition.
+        let mut settings = application.iter().flat_map(|it| &it.settings);
+        let is_weaker =
+            settings.any(|it| it.name == "acks" && matches!(it.value.as_deref(), Some("0" | "1")));
+        let condition = before::for_acks_all(request.lang);
+        let sentences = report.sentences.iter().enumerate();
+        let shown = sentences.filter(|(index, it)| *index == 0 || is_weaker && **it == condition);
         finding(
             Part::Cluster,
             analysis.harm(),
-            report.sentences.first().cloned().unwrap_or_default(),
+            Vec::from_iter(shown.map(|(_, it)| &**it)).join(" "),
         )
     }));
     let sections = cluster.iter().flat_map(|it| &it.explanation).flat_map(|it| &it.sections);

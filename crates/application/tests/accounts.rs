@@ -86,3 +86,28 @@ fn a_client_log_with_errors_comes_before_its_safe_settings() {
         [Part::Files, Part::Application]
     );
 }
+
+#[test]
+fn an_unknown_file_beside_a_question_is_not_called_used() {
+    let topics = topic("orders", "1,2,3", "1,2,3", "min.insync.replicas=2");
+    let answer = restart(&format!("==> a.txt\nbuy milk\n==> t.txt\n{topics}"), 2);
+    let statuses = Vec::from_iter(answer.files.iter().map(|it| it.status));
+    assert_eq!(statuses, [FileStatus::NotRead, FileStatus::Used]);
+}
+
+#[test]
+fn the_clusters_finding_names_its_acks_beside_a_weaker_producer() {
+    let topics = format!("==> t.txt\n{}", topic("orders", "1,2,3", "1,2", "min.insync.replicas=2"));
+    for (acks, has_condition) in [("all", false), ("1", true)] {
+        let answer = restart(&format!("{}{topics}", SAFE.replace("all", acks)), 2);
+        let text = &answer.findings[0].text;
+        assert_eq!(text.contains("acks=all"), has_condition, "{text}");
+    }
+}
+
+#[test]
+fn an_old_client_loses_records_through_its_default_acks() {
+    let report = crate::pasted("spring.kafka.producer.client-id: a", "client-version=2.8");
+    let details = &report.outcomes[&highwater_application::Outcome::Lost].details;
+    assert!(details[0].starts_with("Cause: acks=1 "), "{details:?}");
+}

@@ -89,6 +89,24 @@ test("a mention is settled in the page, the choice stays visible, and the diff k
   assert.match(await page.locator(".markdown pre").textContent(), /\[Watch it\]\(<http/);
 });
 
+test("choices stay when a file is added, unless that file is about them", async (t) => {
+  const { page } = await open(t, { path: "before.html", hash: "application" });
+  const attach = async (name, text) => {
+    await page.getByLabel("Open files").setInputFiles([file(name, text)]);
+    await page.getByTestId("files").filter({ hasText: name }).waitFor({ state: "attached" });
+  };
+  await attach("application.yml", "spring.kafka.producer.client-id: shop");
+  await page.getByLabel("Version of the Java client").selectOption("2.8");
+  await attach("Config.kt", "config[ACKS_CONFIG] = level");
+  assert.equal(await page.locator("#app-client-version").inputValue(), "2.8");
+  await page.getByLabel("Which value does acks really have?").selectOption("1");
+  await page.locator("fieldset #app-acks").selectOption("all");
+  await attach("shopping.txt", "buy milk");
+  await headline(page, "loses no acknowledged record");
+  await attach("application.properties", "spring.kafka.producer.acks=1");
+  await headline(page, "It is not known");
+});
+
 test("a producer that would not start leaves the choice of the client", async (t) => {
   const { page } = await open(t, { path: "before.html", hash: "application" });
   await page.locator("#description").fill("max.in.flight.requests.per.connection=10");

@@ -8,7 +8,7 @@ use crate::choices::*;
 use crate::context::{Context, OLD_CLIENT};
 use crate::doubts::{Cause, Doubt};
 use crate::outcomes::{Outcome, Verdict};
-use crate::settings::Side;
+use crate::settings::{Setting, Side};
 use crate::variants::Variants;
 
 /// The most topics in the menu of topics.
@@ -106,8 +106,10 @@ pub(crate) fn questions(variants: &Variants, lang: Lang) -> Vec<Choice> {
 fn add_chosen(all: &mut Vec<Choice>, shown: &[Choice], options: &Options, lang: Lang) {
     for (name, value) in options.values.iter().filter(|(_, value)| !value.is_empty()) {
         let is_new = all.iter().chain(shown).all(|it| it.name != *name);
-        let made =
-            || choice(name, label_of(name, lang), [value.clone(), String::new()], Some(value));
+        let tried = Setting::of_client(name).map_or(&[][..], |it| it.tried);
+        let others = tried.iter().filter(|it| *it != value).map(ToString::to_string);
+        let values = [value.clone()].into_iter().chain(others).chain([String::new()]);
+        let made = || choice(name, label_of(name, lang), values, Some(value));
         all.extend(is_new.then(|| labelled(made(), lang)));
     }
 }

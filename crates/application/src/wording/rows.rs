@@ -86,6 +86,12 @@ fn cause_sentences(
         let origin = settings.values.get(IDEMPOTENCE).map(|it| &it.origin);
         outcome >= Outcome::WrittenTwice && origin == Some(&Origin::Implied(setting))
     };
+    // Before 3.0, idempotence prevents a loss only because it raises the default of `acks`.
+    let is_of_acks =
+        outcome == Outcome::Lost && settings.acks() != Acks::All && !causes.contains(&ACKS);
+    let causes = Vec::from_iter(
+        causes.iter().map(|it| if is_of_acks && *it == IDEMPOTENCE { ACKS } else { *it }),
+    );
     let (implying, others): (Vec<_>, Vec<_>) = causes.iter().partition(turns_idempotence_off);
     let others = Vec::from_iter(others.into_iter().map(|it| settings.cite(it, lang)));
     let plain = (!others.is_empty()).then(|| words::cause(lang, list(lang, &others)));

@@ -1,5 +1,8 @@
 //! What the user has entered, and the request that it stands for.
 
+use std::collections::BTreeSet;
+
+use highwater_application::{CLIENT_VERSION, SWITCHES};
 use highwater_cluster_check::cluster::Options;
 use highwater_input::MAX_BYTES;
 use highwater_messages::{Lang, cluster as text, copies};
@@ -101,6 +104,31 @@ impl Fields {
     pub(super) fn attach(&mut self, mut files: Vec<Attachment>) {
         files.retain(|file| !self.attachments.iter().any(|old| old.is_same_file(file)));
         self.attachments.extend(files);
+    }
+
+    /// Keeps the choices that still apply after the input has changed. Another application's input starts without any.
+    pub(super) fn review_choices(&mut self, old: &Fields) {
+        let [before, now] = [&old.text, &self.text].map(|it| BTreeSet::from_iter(it.lines()));
+        let is_text_kept = now.difference(&before).count() <= 1 || before.is_subset(&now);
+        let (kept, removed): (Vec<_>, Vec<_>) =
+            old.attachments.iter().partition(|it| self.attachments.contains(it));
+        let added = self.attachments.iter().filter(|it| !kept.contains(it));
+        let is_continued =
+            is_text_kept && (!kept.is_empty() || !before.is_empty() && !now.is_empty());
+        self.has_all_topics &= is_continued && removed.is_empty();
+
+        // A chosen value would hide what a changed line or file says about it, so the page asks again.
+        let is_in_change = |name: &str| {
+            let word = name.rsplit(['.', '_', '-']).next().unwrap_or(name).to_lowercase();
+            let has_word = |text: &str| text.to_lowercase().contains(&word);
+            let mut files = added.clone().chain(removed.iter().copied());
+            before.symmetric_difference(&now).any(|line| has_word(line))
+                || files.any(|it| has_word(&it.name) || it.text.to_lower_case().includes(&word, 0))
+        };
+        let is_switch =
+            |name: &str| name == CLIENT_VERSION || SWITCHES.iter().any(|it| it.name == name);
+        let values = &mut self.application.values;
+        values.retain(|(name, _)| is_continued && (is_switch(name) || !is_in_change(name)));
     }
 
     pub(super) fn request(&self, down: &[u32], lang: Lang) -> Result<Check, InputError> {

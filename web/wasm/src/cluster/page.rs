@@ -2,12 +2,11 @@
 
 mod result;
 
-use std::collections::BTreeSet;
 use std::rc::Rc;
 
 use gloo::file::ObjectUrl;
 use gloo::timers::callback::Timeout;
-use highwater_application::{ANSWER_MARK, SWITCHES};
+use highwater_application::ANSWER_MARK;
 use highwater_cluster_check::cluster::{CheckName, CheckStatus, Progress, Report, Unknown};
 use highwater_cluster_check::medium::Button;
 use highwater_messages::playground::Text;
@@ -318,15 +317,7 @@ impl Page {
             (&old.text, &old.attachments) == (&self.fields.text, &self.fields.attachments);
         self.is_example &= is_same_input;
         if !is_same_input {
-            // A profile or a topic belongs to the former files. So do the switches, unless only a line was edited.
-            let lines = BTreeSet::from_iter(old.text.lines());
-            let is_edit = old.attachments == self.fields.attachments
-                && self.fields.text.lines().filter(|it| !lines.contains(it)).count() <= 1
-                && !self.fields.is_empty();
-            let is_switch = |name: &str| SWITCHES.iter().any(|switch| switch.name == name);
-            let fields = Rc::make_mut(&mut self.fields);
-            fields.application.values.retain(|(name, _)| is_edit && is_switch(name));
-            fields.has_all_topics &= is_edit;
+            Rc::make_mut(&mut self.fields).review_choices(&old);
         }
         if !is_same_input || old.racks != self.fields.racks {
             self.down.clear();
