@@ -96,5 +96,10 @@ pub fn describes_cluster(text: &str) -> bool {
         },
         _ => true,
     };
-    text.lines().any(is_log) || blocks::read(&[Input::new("", text)]).iter().any(is_known)
+    let has_known = |text: &str| {
+        text.lines().any(is_log) || blocks::read(&[Input::new("", text)]).iter().any(is_known)
+    };
+    // The first lines usually show the format, and then the whole text need not be parsed twice.
+    let start = text.match_indices('\n').nth(100).map(|(end, _)| &text[..=end]);
+    start.is_some_and(has_known) || has_known(text)
 }
