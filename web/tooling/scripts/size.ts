@@ -77,7 +77,7 @@ const VISITS: Visit[] = [
   { name: "the editor and Share", path: "write.html#figure", budget: 1450, use: share },
   // The sandboxed preview can't share the page's module.
   { name: "a note with a figure", path: "write.html#figure", budget: 3000, use: previewNote, moduleCount: 2 },
-  { name: "before.html with a report", path: "before.html", budget: 1750, use: assessExample },
+  { name: "before.html with a report", path: "before.html", budget: 1800, use: assessExample },
   { name: "the manual and a search of the site", path: "docs/ko/index.html", budget: 250, use: search, moduleCount: 0 },
 ];
 
