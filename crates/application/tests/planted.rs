@@ -1,7 +1,8 @@
 //! Random sets of files: another file takes no finding away, and a weaker `acks` is never cleared silently.
 
-use highwater_application::{Answer, Outcome, Part, Verdict};
+use highwater_application::{Answer, Input, Options, Outcome, Part, Request, Verdict};
 use highwater_cluster_check::{Harm, cluster, files::examples};
+use highwater_messages::Lang;
 use highwater_test_support::{Rand32, at_least, load_seeds, pick};
 
 use crate::accounts::{LOSS, SAFE};
@@ -9,6 +10,14 @@ use crate::{answer_for, files_of, topic};
 
 fn answer(files: &str) -> Answer {
     answer_for(&files_of(files), "", &cluster::Options::default())
+}
+
+/// The page asks for no part, and shows whichever the inputs have.
+fn on_page(files: &str) -> Answer {
+    let inputs = Vec::from_iter(files_of(files).into_iter().map(|it| Input::new(it.0, it.1)));
+    let (cluster, application) = (&cluster::Options::default(), &Options::default());
+    let request = Request { part: None, cluster, application, lang: Lang::En };
+    highwater_application::answer(&inputs, request, &mut |_| {})
 }
 
 /// Files with findings of their own, and files without any. None sets what another one sets.
@@ -51,9 +60,13 @@ fn adding_a_file_removes_no_finding_about_another_file() {
     let (pool, mut checked) = (pool(), 0);
     for seed in load_seeds(60) {
         let random = &mut Rand32::new(seed);
-        let (some, others): (Vec<_>, Vec<_>) =
-            pool.iter().partition(|_| random.rand_range(0..5) < 2);
+        // Every fourth set gets its first file of an application. The pool begins with four such files.
+        let withheld = &pool[..if seed % 4 == 0 { 4 } else { 0 }];
+        let (some, mut others): (Vec<_>, Vec<_>) =
+            pool.iter().partition(|it| !withheld.contains(it) && random.rand_range(0..5) < 2);
+        others.retain(|it| withheld.is_empty() || withheld.contains(it));
         let (some, added) = (String::from_iter(some.into_iter().cloned()), pick(random, &others));
+        let answer = if seed % 3 == 2 { answer } else { on_page };
         let before = answer(&some);
         let after = answer(&if seed % 2 == 0 {
             format!("{some}{added}")
