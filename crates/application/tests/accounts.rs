@@ -111,3 +111,13 @@ fn an_old_client_loses_records_through_its_default_acks() {
     let details = &report.outcomes[&highwater_application::Outcome::Lost].details;
     assert!(details[0].starts_with("Cause: acks=1 "), "{details:?}");
 }
+
+#[test]
+fn a_write_that_fails_through_a_short_isr_names_that_isr() {
+    for (isr, is_named) in [("1,2,3", false), ("1,2", true)] {
+        let topics = topic("orders", "1,2,3", isr, "min.insync.replicas=2");
+        let report = crate::given(&format!("{SAFE}==> t.txt\n{topics}"), "");
+        let details = report.outcomes[&highwater_application::Outcome::NotWritten].details.concat();
+        assert_eq!(details.contains("only 2 of its 3 replicas in sync"), is_named, "{details}");
+    }
+}

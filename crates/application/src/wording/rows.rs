@@ -142,7 +142,11 @@ fn in_code(
             };
             let is_cited = failure != "producer-crashes" && !has_no_cause;
             let expiry = (!is_cited && settings.acks() != Acks::None).then_some(timeout);
-            [words::buffer_is_lost(lang)].into_iter().chain(expiry).chain([notice(lang)]).collect()
+            let short_isr = application.short_isr().filter(|_| failure != "producer-crashes");
+            let cause =
+                short_isr.map(|it| words::short_isr(lang, it, settings.text(REPLICATION_FACTOR)));
+            let sentences = cause.into_iter().chain([words::buffer_is_lost(lang)]);
+            sentences.chain(expiry).chain([notice(lang)]).collect()
         }
         Outcome::WrittenTwice if application.switch(SEND_ERROR) == "resend" => {
             vec![words::code_resends(lang)]
